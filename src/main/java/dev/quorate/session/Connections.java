@@ -154,12 +154,15 @@ public final class Connections implements AutoCloseable {
 
     /** Forgets the password that was typed for the user of {@code session}, so that the next call asks again. */
     public void forgetPassword(Session session) {
-        passwords.forget(session); }
+        passwords.forget(session);
+    }
 
-/** Keeps {@code password}, which a server has accepted, in memory for the user of {@code session}. */
-public void rememberPassword(Session session, String password) { passwords.remember(session, password); }
+    /** Keeps {@code password}, which a server has accepted, in memory for the user of {@code session}. */
+    public void rememberPassword(Session session, String password) {
+        passwords.remember(session, password);
+    }
 
-/** Asks for the password of the current session and tries it, if it is not known and a person can answer. */
+    /** Asks for the password of the current session and tries it, if it is not known and a person can answer. */
     public void logIn() {
         Session session = sessions.current();
         boolean asks = session.login().map(Login::password).orElse(null) instanceof Login.Asked;

@@ -78,9 +78,11 @@ final class Passwords {
         typed.computeIfPresent(account(session), (account, known) -> new Typed(known.password(), true));
     }
 
-    void remember(Session session, String accepted) { typed.put(account(session), new Typed(accepted, true)); }
+    void remember(Session session, String accepted) {
+        typed.put(account(session), new Typed(accepted, true));
+    }
 
-/** Lets the password that was typed for {@code before} apply to {@code next} too, if both have the same user. */
+    /** Lets the password that was typed for {@code before} apply to {@code next} too, if both have the same user. */
     void keep(Session before, Session next) {
         Typed known = typed.get(account(before));
         if (known != null && before.login().equals(next.login())) {

@@ -196,13 +196,19 @@ public final class SessionResolver {
     }
 
     /** How to select a saved cluster, if there is one and {@code session} has only the default endpoint. */
-public Optional<String> selectionHint(Session session) {
-boolean unselected = !session.hasChosenCluster() && find(SettingName.ENDPOINTS, session.layers()).filter(value -> value.source().kind() == SettingSource.Kind.DEFAULT).isPresent();
-List<String> saved = unselected ? contexts.names() : List.of();
-return saved.isEmpty() ? Optional.empty() : Optional.of("no cluster is selected, so %s was tried; run use %s".formatted(session.endpointList(), String.join(", or use ", saved)));
-}
+    public Optional<String> selectionHint(Session session) {
+        boolean unselected = !session.hasChosenCluster()
+                && find(SettingName.ENDPOINTS, session.layers())
+                        .filter(value -> value.source().kind() == SettingSource.Kind.DEFAULT)
+                        .isPresent();
+        List<String> saved = unselected ? contexts.names() : List.of();
+        return saved.isEmpty()
+                ? Optional.empty()
+                : Optional.of("no cluster is selected, so %s was tried; run use %s"
+                        .formatted(session.endpointList(), String.join(", or use ", saved)));
+    }
 
-/** Variables that are set but ignored, because a saved context is in use. */
+    /** Variables that are set but ignored, because a saved context is in use. */
     public List<String> ignoredVariables(Session session) {
         List<String> ignored = new ArrayList<>();
         for (SettingName name : SettingName.values()) {

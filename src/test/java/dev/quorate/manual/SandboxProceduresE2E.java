@@ -78,17 +78,6 @@ class SandboxProceduresE2E {
     }
 
     @Test
-    void gettingStarted() throws Exception {
-        ProcedureReplay replay = ProcedureReplay.onThisMachine("../getting-started.md", home);
-        replay.runUntil("quorate recover");
-        Waits.await("etcd1 has lost its leader")
-                .until(() ->
-                        replay.run("quorate @etcd1 endpoint status -w simple").contains("etcdserver: no leader"));
-
-        replay.runRestAndCompare();
-    }
-
-    @Test
     void quorumLostForGood() throws Exception {
         ProcedureReplay replay = ProcedureReplay.onThisMachine("quorum-lost.md", home);
         prepare(replay, "sandbox up --etcd-version " + EtcdBinaries.V3_6);

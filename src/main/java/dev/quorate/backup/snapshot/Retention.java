@@ -43,6 +43,8 @@ public record Retention(int newest, Duration age) {
         return expired;
     }
 
-/** What is kept, for a message. */
-public String text() { return "the newest " + newest + (age.isPositive() ? ", and all of the last " + DurationText.text(age) : ""); }
+    /** What is kept, for a message. */
+    public String text() {
+        return "the newest " + newest + (age.isPositive() ? ", and all of the last " + DurationText.text(age) : "");
+    }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.cluster.home;
 
-import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
@@ -8,6 +7,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.ChangeTarget;
+import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.ValueType;
@@ -210,26 +210,34 @@ public final class ClusterChoice {
     }
 
     private Path existing(String name, CommandSpec command) {
-if (files.has(name)) { return files.of(name); }
-List<String> owners = clustersWithMember(name);
-if (owners.isEmpty()) {
-throw OperatorException.of(ExitCode.INVALID_INPUT, "there is no cluster file for \"" + name + "\"", hint(files.names()));
-}
-String cluster = owners.size() == 1 ? owners.getFirst() : "CLUSTER";
-boolean takesMember = command.flags().stream().anyMatch(flag -> flag.name().equals("member"));
-throw OperatorException.of(ExitCode.INVALID_INPUT,
-"%s is a member of %s, not a cluster".formatted(name, String.join(" and ", owners)),
-takesMember ? "write: %s %s --member %s".formatted(command.words(), cluster, name)
-: "for the whole cluster, write %s in place of %s".formatted(cluster, name));
-}
+        if (files.has(name)) {
+            return files.of(name);
+        }
+        List<String> owners = clustersWithMember(name);
+        if (owners.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT, "there is no cluster file for \"" + name + "\"", hint(files.names()));
+        }
+        String cluster = owners.size() == 1 ? owners.getFirst() : "CLUSTER";
+        boolean takesMember =
+                command.flags().stream().anyMatch(flag -> flag.name().equals("member"));
+        throw OperatorException.of(
+                ExitCode.INVALID_INPUT,
+                "%s is a member of %s, not a cluster".formatted(name, String.join(" and ", owners)),
+                takesMember
+                        ? "write: %s %s --member %s".formatted(command.words(), cluster, name)
+                        : "for the whole cluster, write %s in place of %s".formatted(cluster, name));
+    }
 
-/** Only the cluster in use, if that has such a member. */
-private List<String> clustersWithMember(String member) {
-List<String> all = files.names().stream()
-.filter(name -> readable(name).flatMap(cluster -> cluster.spec().members().stream()).anyMatch(each -> each.name().equals(member)))
-.toList();
-return sessions.current().cluster().filter(all::contains).map(List::of).orElse(all);
-}
+    /** Only the cluster in use, if that has such a member. */
+    private List<String> clustersWithMember(String member) {
+        List<String> all = files.names().stream()
+                .filter(name -> readable(name)
+                        .flatMap(cluster -> cluster.spec().members().stream())
+                        .anyMatch(each -> each.name().equals(member)))
+                .toList();
+        return sessions.current().cluster().filter(all::contains).map(List::of).orElse(all);
+    }
 
     private Path inUse() {
         return fileInUse()

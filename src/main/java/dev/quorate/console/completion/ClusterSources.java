@@ -1,11 +1,11 @@
 package dev.quorate.console.completion;
 
-import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.session.Connections;
 import dev.quorate.session.ContextStore;
 import dev.quorate.session.NewestRevision;
@@ -70,8 +70,8 @@ public final class ClusterSources {
                 new Named(CompletionKind.CONTEXT, typed -> contexts()),
                 new Named(CompletionKind.SETTING, typed -> settings()),
                 new Named(CompletionKind.HOSTS, this::hosts),
-new Named(CompletionKind.OPTION, typed -> options()),
-new FileSource(CompletionKind.FILE),
+                new Named(CompletionKind.OPTION, typed -> options()),
+                new FileSource(CompletionKind.FILE),
                 new FileSource(CompletionKind.SNAPSHOT),
                 new FileSource(CompletionKind.DIRECTORY));
     }
@@ -155,16 +155,22 @@ new FileSource(CompletionKind.FILE),
     }
 
     private Proposals hosts(String typed) {
-String list = typed.substring(0, typed.lastIndexOf(',') + 1);
-Proposals members = Proposals.all(inFiles.get().stream().map(Proposal::of).toList()).without(List.of(list.split(","))).each(member -> member.behind(list));
-return list.isEmpty() ? members.and(Proposal.of("all", "all members")) : members;
-}
+        String list = typed.substring(0, typed.lastIndexOf(',') + 1);
+        Proposals members = Proposals.all(
+                        inFiles.get().stream().map(Proposal::of).toList())
+                .without(List.of(list.split(",")))
+                .each(member -> member.behind(list));
+        return list.isEmpty() ? members.and(Proposal.of("all", "all members")) : members;
+    }
 
-private static Proposals options() {
-return Proposals.all(Setting.all().stream().map(option -> Proposal.part(option.flag() + "=")).sorted().toList());
-}
+    private static Proposals options() {
+        return Proposals.all(Setting.all().stream()
+                .map(option -> Proposal.part(option.flag() + "="))
+                .sorted()
+                .toList());
+    }
 
-private Proposals contexts() {
+    private Proposals contexts() {
         return Proposals.all(contexts.names().stream().map(Proposal::of).toList());
     }
 

@@ -1,8 +1,8 @@
 package dev.quorate.console.completion;
 
-import dev.quorate.kernel.output.Quoting;
 import dev.quorate.base.environment.UserHome;
 import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.output.Quoting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,7 +29,8 @@ record FileSource(CompletionKind kind) implements CompletionSource {
                     files.filter(file -> isNamed(file, name)).limit(MAX_COUNT).toList();
             List<Proposal> proposals = named.stream()
                     .filter(file -> Files.isDirectory(file) || fits(file))
-                    .map(file -> proposal(directory, file)).filter(FileSource::keepsItsMeaning)
+                    .map(file -> proposal(directory, file))
+                    .filter(FileSource::keepsItsMeaning)
                     .sorted()
                     .toList();
             return new Proposals(proposals, named.size() < MAX_COUNT);
@@ -39,14 +40,18 @@ record FileSource(CompletionKind kind) implements CompletionSource {
     }
 
     private static Path path(String directory) {
-if (directory.startsWith("~/")) { return Path.of(UserHome.ofThisProcess() + directory.substring(1)); }
-return Path.of(directory.isEmpty() ? "." : directory);
-}
+        if (directory.startsWith("~/")) {
+            return Path.of(UserHome.ofThisProcess() + directory.substring(1));
+        }
+        return Path.of(directory.isEmpty() ? "." : directory);
+    }
 
-/** In quotes, {@code ~} is not the home directory. */
-private static boolean keepsItsMeaning(Proposal file) { return !file.value().startsWith("~/") || Quoting.of(file.value()).equals(file.value()); }
+    /** In quotes, {@code ~} is not the home directory. */
+    private static boolean keepsItsMeaning(Proposal file) {
+        return !file.value().startsWith("~/") || Quoting.of(file.value()).equals(file.value());
+    }
 
-private static boolean isNamed(Path file, String name) {
+    private static boolean isNamed(Path file, String name) {
         String own = file.getFileName().toString();
         boolean shown = !own.startsWith(".") || name.startsWith(".");
         return shown && own.startsWith(name);

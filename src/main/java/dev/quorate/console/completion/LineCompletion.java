@@ -136,48 +136,63 @@ public final class LineCompletion {
         return words.startingWith(value).each(proposal -> proposal.behind(behind));
     }
 
-    private static Proposals oneOf(String... words) { return Proposals.all(Stream.of(words).map(Proposal::of).toList()); }
+    private static Proposals oneOf(String... words) {
+        return Proposals.all(Stream.of(words).map(Proposal::of).toList());
+    }
 
     private Proposals words(ValueType<?> type, TypedLine line, String typed) {
         if (!type.choices().isEmpty()) {
             return Proposals.all(type.choices().stream().map(Proposal::of).toList());
         }
-        if (type.isPath() && typed.startsWith("~/") && !line.beginsAtHome()) { return Proposals.NONE; }
-if (type.completes() == CompletionKind.COMMAND) {
+        if (type.isPath() && typed.startsWith("~/") && !line.beginsAtHome()) {
+            return Proposals.NONE;
+        }
+        if (type.completes() == CompletionKind.COMMAND) {
             return Proposals.all(commandsOrTasks(line.before(), typed));
         }
-        return type.completes() == CompletionKind.CONDITION ? condition(line, typed) : names(type.completes(), line, typed);
-}
+        return type.completes() == CompletionKind.CONDITION
+                ? condition(line, typed)
+                : names(type.completes(), line, typed);
+    }
 
-private Proposals names(CompletionKind kind, TypedLine line, String typed) {
-CompletionSource source = sources.get(kind);
-return source == null ? Proposals.NONE : source.proposeAfter(binder.typed(line.before()), typed);
-}
+    private Proposals names(CompletionKind kind, TypedLine line, String typed) {
+        CompletionSource source = sources.get(kind);
+        return source == null ? Proposals.NONE : source.proposeAfter(binder.typed(line.before()), typed);
+    }
 
-/** The next word of a condition, as in {@code wait leader == etcd1}. */
-private Proposals condition(TypedLine line, String typed) {
-List<String> before = binder.typed(line.before()).arguments().reversed();
-return switch (before.isEmpty() ? "" : before.getFirst()) {
-case "", "not", "and", "or" -> oneOf("exists", "healthy", "leader", "members", "not", "quorum", "revision");
-case "exists" -> names(CompletionKind.KEY, line, typed);
-case "leader", "members" -> oneOf("==");
-case "==", "!=" -> before.indexOf("leader") == 1 ? names(CompletionKind.MEMBER, line, typed) : Proposals.NONE;
-case "revision", ">=", "<=", ">", "<" -> Proposals.NONE;
-default -> oneOf("and", "or");
-};
-}
+    /** The next word of a condition, as in {@code wait leader == etcd1}. */
+    private Proposals condition(TypedLine line, String typed) {
+        List<String> before = binder.typed(line.before()).arguments().reversed();
+        return switch (before.isEmpty() ? "" : before.getFirst()) {
+            case "", "not", "and", "or" -> oneOf("exists", "healthy", "leader", "members", "not", "quorum", "revision");
+            case "exists" -> names(CompletionKind.KEY, line, typed);
+            case "leader", "members" -> oneOf("==");
+            case "==", "!=" ->
+                before.indexOf("leader") == 1 ? names(CompletionKind.MEMBER, line, typed) : Proposals.NONE;
+            case "revision", ">=", "<=", ">", "<" -> Proposals.NONE;
+            default -> oneOf("and", "or");
+        };
+    }
 
     /** The first word of a task is proposed only where no command fits, so that Tab completes a command as early as without it. */
-private List<Proposal> commandsOrTasks(List<Word> before, String typed) {
-List<Proposal> commands = commandsAfter(before);
-if (!before.getFirst().text().equals("help")) { return commands; }
-List<String> topic = before.stream().skip(1).map(Word::text).toList();
-boolean command = (topic.isEmpty() || binder.catalog().root().descendant(String.join(" ", topic)).isPresent())
-&& commands.stream().anyMatch(each -> each.value().startsWith(typed));
-return command ? commands : Task.wordsAfter(topic).stream().map(Proposal::of).toList();
-}
+    private List<Proposal> commandsOrTasks(List<Word> before, String typed) {
+        List<Proposal> commands = commandsAfter(before);
+        if (!before.getFirst().text().equals("help")) {
+            return commands;
+        }
+        List<String> topic = before.stream().skip(1).map(Word::text).toList();
+        boolean command = (topic.isEmpty()
+                        || binder.catalog()
+                                .root()
+                                .descendant(String.join(" ", topic))
+                                .isPresent())
+                && commands.stream().anyMatch(each -> each.value().startsWith(typed));
+        return command
+                ? commands
+                : Task.wordsAfter(topic).stream().map(Proposal::of).toList();
+    }
 
-/** The next word of a command that is itself an argument, as in {@code help member add}. */
+    /** The next word of a command that is itself an argument, as in {@code help member add}. */
     private List<Proposal> commandsAfter(List<Word> before) {
         CommandNode root = binder.catalog().root();
         List<String> words = before.stream().map(Word::text).toList();

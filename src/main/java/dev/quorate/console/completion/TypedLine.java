@@ -66,6 +66,8 @@ public record TypedLine(List<Word> before, String typed, int start, char quote, 
         return Quoting.begun(word, quote, whole);
     }
 
-/** Whether the word begins with a {@code ~/} that the console expands. A word from a shell starts at 0, and would get its ~ quoted. */
-boolean beginsAtHome() { return typed.startsWith("~/") && quote == 0 && start > 0; }
+    /** Whether the word begins with a {@code ~/} that the console expands. A word from a shell starts at 0, and would get its ~ quoted. */
+    boolean beginsAtHome() {
+        return typed.startsWith("~/") && quote == 0 && start > 0;
+    }
 }

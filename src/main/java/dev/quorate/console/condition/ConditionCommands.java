@@ -1,10 +1,10 @@
 package dev.quorate.console.condition;
 
-import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.console.line.PositionalWords;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Secrecy;
 import dev.quorate.kernel.command.ValueTypes;
 import java.util.List;
@@ -26,7 +26,10 @@ public record ConditionCommands(Conditions conditions) implements CommandGroup {
 
     private static final Argument<List<String>> CONDITION = Argument.oneOrMore(
             "condition",
-            ValueTypes.TEXT.named("condition").completing(CompletionKind.CONDITION).keeping(Secrecy.CONDITION),
+            ValueTypes.TEXT
+                    .named("condition")
+                    .completing(CompletionKind.CONDITION)
+                    .keeping(Secrecy.CONDITION),
             "for example healthy, or revision >= 100");
 
     @Override

@@ -65,10 +65,15 @@ public record Task(String title, String keywords, List<String> text) {
         return title.toLowerCase(Locale.ROOT);
     }
 
-/** The words with which the names of tasks continue after {@code begun}. */
-public static List<String> wordsAfter(List<String> begun) {
-return all().stream().map(task -> List.of(task.name().split(" ")))
-.filter(words -> words.size() > begun.size() && words.subList(0, begun.size()).equals(begun))
-.map(words -> words.get(begun.size())).distinct().sorted().toList();
-}
+    /** The words with which the names of tasks continue after {@code begun}. */
+    public static List<String> wordsAfter(List<String> begun) {
+        return all().stream()
+                .map(task -> List.of(task.name().split(" ")))
+                .filter(words -> words.size() > begun.size()
+                        && words.subList(0, begun.size()).equals(begun))
+                .map(words -> words.get(begun.size()))
+                .distinct()
+                .sorted()
+                .toList();
+    }
 }

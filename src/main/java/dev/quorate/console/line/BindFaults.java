@@ -1,11 +1,11 @@
 package dev.quorate.console.line;
 
-import dev.quorate.kernel.output.Quoting;
 import dev.quorate.base.failure.Nearest;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.output.Quoting;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,7 +19,7 @@ public final class BindFaults {
 
     private static final Set<String> ABOUT_A_CLUSTER = Set.of("Certificates", "Hosts", "Space");
 
-private BindFaults() {}
+    private BindFaults() {}
 
     static BindException unknownCommand(CommandNode group, Word word) {
         if (word.data()) {
@@ -31,7 +31,8 @@ private BindFaults() {}
         List<String> known =
                 group.listedChildren().stream().map(CommandNode::word).toList();
         String message = "unknown command \"" + under(group, word.text()) + "\"";
-        Optional<String> advice = LegacySpellings.advice(under(group, word.text())); if (advice.isPresent()) {
+        Optional<String> advice = LegacySpellings.advice(under(group, word.text()));
+        if (advice.isPresent()) {
             return new BindException(word, message, advice.get());
         }
         if (STATEMENTS.contains(word.text()) && group.path().isEmpty()) {
@@ -133,16 +134,24 @@ private BindFaults() {}
     static BindException surplusArgument(List<Word> words, int index, CommandSpec command) {
         String shown = SecretWords.ofSurplus(command).shown(words.get(index).text());
         return new BindException(
-                words.get(index), "unexpected argument \"" + shown + "\" for " + command.words(), surplusHint(command, Quoting.of(shown))); }
+                words.get(index),
+                "unexpected argument \"" + shown + "\" for " + command.words(),
+                surplusHint(command, Quoting.of(shown)));
+    }
 
-/** A word after a command without arguments is usually the name of a member or a cluster. */
-private static String surplusHint(CommandSpec command, String name) {
-if (!command.arguments().isEmpty()) { return usage(command); }
-if (command.answeredByMembers()) {
-return "for a member, write @%2$s %1$s; for a cluster, write %1$s --context %2$s".formatted(command.words(), name);
-}
-return ABOUT_A_CLUSTER.contains(command.group()) ? usage(command) + "; for a cluster, write --context " + name : usage(command);
-}
+    /** A word after a command without arguments is usually the name of a member or a cluster. */
+    private static String surplusHint(CommandSpec command, String name) {
+        if (!command.arguments().isEmpty()) {
+            return usage(command);
+        }
+        if (command.answeredByMembers()) {
+            return "for a member, write @%2$s %1$s; for a cluster, write %1$s --context %2$s"
+                    .formatted(command.words(), name);
+        }
+        return ABOUT_A_CLUSTER.contains(command.group())
+                ? usage(command) + "; for a cluster, write --context " + name
+                : usage(command);
+    }
 
     static BindException noCommand(Word first) {
         return new BindException(first, "options were specified without a command", "to list the commands, run help");

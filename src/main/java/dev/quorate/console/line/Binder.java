@@ -1,10 +1,10 @@
 package dev.quorate.console.line;
 
-import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.TypedWords;
@@ -138,7 +138,9 @@ public record Binder(CommandCatalog catalog) {
                 command,
                 flags,
                 flagWords,
-                arguments, withNamedCluster(settings, command, scan.positionals()), scan.positionals(),
+                arguments,
+                withNamedCluster(settings, command, scan.positionals()),
+                scan.positionals(),
                 scan.wordsAfterDashes(),
                 pipeline(line),
                 Optional.empty());
@@ -148,17 +150,21 @@ public record Binder(CommandCatalog catalog) {
     }
 
     /** {@code status prod} is {@code status --context prod}. */
-private static SettingValues withNamedCluster(SettingValues settings, CommandSpec command, List<Word> words) throws BindException {
-if (words.isEmpty() || words.getFirst().isOpen() || !command.arguments().contains(ConsoleFlags.CLUSTER)) { return settings; }
-Word name = words.getFirst();
-String byFlag = settings.find(SettingName.CONTEXT).orElse(name.text());
-if (!byFlag.equals(name.text())) {
-throw new BindException(name, "two clusters are specified: " + name.text() + " and " + byFlag, "omit one of them");
-}
-return settings.with(SettingName.CONTEXT, name.text());
-}
+    private static SettingValues withNamedCluster(SettingValues settings, CommandSpec command, List<Word> words)
+            throws BindException {
+        if (words.isEmpty() || words.getFirst().isOpen() || !command.arguments().contains(ConsoleFlags.CLUSTER)) {
+            return settings;
+        }
+        Word name = words.getFirst();
+        String byFlag = settings.find(SettingName.CONTEXT).orElse(name.text());
+        if (!byFlag.equals(name.text())) {
+            throw new BindException(
+                    name, "two clusters are specified: " + name.text() + " and " + byFlag, "omit one of them");
+        }
+        return settings.with(SettingName.CONTEXT, name.text());
+    }
 
-/** Refuses filters if the command changes something. What depends on variables is checked when the line runs. */
+    /** Refuses filters if the command changes something. What depends on variables is checked when the line runs. */
     private static void checkFilters(ParsedCommand parsed) throws BindException {
         Optional<LinePart> filter = parsed.source().parts().stream()
                 .filter(part -> part.kind() == LinePart.Kind.FILTER)

@@ -89,11 +89,11 @@ public final class LegacySpellings {
             Map.entry("undo", "to undo the last write from this machine, run kv revert --last"),
             Map.entry("login", "to log in, run set user NAME, which asks for the password"),
             Map.entry("member restart", "to restart one member, run cluster restart --member NAME"),
-Map.entry("member start", "to start the stopped members, run cluster up --start-only"),
-Map.entry("member defrag", "to defragment one member, run @NAME defrag"),
-Map.entry("member logs", "to read the log of one member, run host logs NAME"),
-Map.entry("member status", "to see the state of each member, run status"),
-Map.entry("find", SEARCH),
+            Map.entry("member start", "to start the stopped members, run cluster up --start-only"),
+            Map.entry("member defrag", "to defragment one member, run @NAME defrag"),
+            Map.entry("member logs", "to read the log of one member, run host logs NAME"),
+            Map.entry("member status", "to see the state of each member, run status"),
+            Map.entry("find", SEARCH),
             Map.entry("grep", SEARCH),
             Map.entry("search", SEARCH));
 

@@ -124,7 +124,7 @@ public final class CommandExecutor {
             return new Outcome(BrokenPipeException.STATUS, true);
         } catch (Throwable thrown) {
             FailureException failure = sessions.withSafeHint(reporter.explain(thrown), bound, session);
-return report(sessions.withSelectionHint(failure, bound, session), streams, session);
+            return report(sessions.withSelectionHint(failure, bound, session), streams, session);
         }
     }
 

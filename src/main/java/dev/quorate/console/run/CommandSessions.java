@@ -1,11 +1,11 @@
 package dev.quorate.console.run;
 
-import dev.quorate.base.job.Tolerated;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Hint;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.console.line.GlobalOptions;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.kernel.command.ChangeTarget;
@@ -64,17 +64,22 @@ public record CommandSessions(Sessions sessions, SessionResolver resolver, Membe
     }
 
     /** {@code failure}, without blaming etcd on this machine if the operator has only forgotten to select a cluster. */
-FailureException withSelectionHint(FailureException failure, ParsedCommand parsed, Session session) {
-if (failure.failure().exitCode() != ExitCode.BAD_CONNECTION || !parsed.command().answeredByMembers()) { return failure; }
-try {
-return resolver.selectionHint(session).map(hint -> failure.withHint(_ -> Hint.fix(hint))).orElse(failure);
-} catch (OperatorException e) {
-Tolerated.failure("list the contexts", e);
-return failure;
-}
-}
+    FailureException withSelectionHint(FailureException failure, ParsedCommand parsed, Session session) {
+        if (failure.failure().exitCode() != ExitCode.BAD_CONNECTION
+                || !parsed.command().answeredByMembers()) {
+            return failure;
+        }
+        try {
+            return resolver.selectionHint(session)
+                    .map(hint -> failure.withHint(_ -> Hint.fix(hint)))
+                    .orElse(failure);
+        } catch (OperatorException e) {
+            Tolerated.failure("list the contexts", e);
+            return failure;
+        }
+    }
 
-/** Says so if the console has left the cluster for which {@code before} had turned questions off. */
+    /** Says so if the console has left the cluster for which {@code before} had turned questions off. */
     Optional<String> questionsNote(Session before) {
         Session now = sessions.standing();
         boolean left = !now.hasEndpointsOf(before) || !now.cluster().equals(before.cluster());

@@ -18,11 +18,11 @@ public enum CompletionKind {
     FILE,
     DIRECTORY,
     HOST,
-/** Hosts with commas between them, or {@code all}. */
-HOSTS,
-/** An option of etcd, followed by = and its value. */
-OPTION,
-CONDITION,
+    /** Hosts with commas between them, or {@code all}. */
+    HOSTS,
+    /** An option of etcd, followed by = and its value. */
+    OPTION,
+    CONDITION,
     CERTIFICATE,
     SNAPSHOT,
     SETTING,

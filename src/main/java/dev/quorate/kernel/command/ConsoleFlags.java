@@ -1,8 +1,8 @@
 package dev.quorate.kernel.command;
 
-import java.util.Optional;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import java.util.Optional;
 
 /** Flags that a command only declares. The console carries them out. */
 public final class ConsoleFlags {
@@ -15,9 +15,12 @@ public final class ConsoleFlags {
             .shortName('b');
 
     /** For a report about the cluster of the session. The console takes it as {@code --context}. */
-public static final Argument<Optional<String>> CLUSTER = Argument.optional("name", ValueTypes.TEXT.named("name").completing(CompletionKind.CONTEXT), "name of the cluster (default: the current cluster)");
+    public static final Argument<Optional<String>> CLUSTER = Argument.optional(
+            "name",
+            ValueTypes.TEXT.named("name").completing(CompletionKind.CONTEXT),
+            "name of the cluster (default: the current cluster)");
 
-private ConsoleFlags() {}
+    private ConsoleFlags() {}
 
     /** @throws OperatorException if {@code values} asks for a job. Call it wherever none can be started. */
     public static void refuseBackground(Values values) {

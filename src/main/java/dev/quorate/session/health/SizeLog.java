@@ -1,6 +1,5 @@
 package dev.quorate.session.health;
 
-import java.util.stream.Stream;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.files.PrivateFiles;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Records a cluster's revision and the size of its largest database over time. etcd does not record times, so the
@@ -70,19 +70,24 @@ public final class SizeLog {
      * written.
      */
     public void add(ClusterState state) {
-        present(state).filter(entry -> !isRecent(state.clusterId(), entry.time())).ifPresent(entry -> write(file(state.clusterId()), entry));
-}
+        present(state)
+                .filter(entry -> !isRecent(state.clusterId(), entry.time()))
+                .ifPresent(entry -> write(file(state.clusterId()), entry));
+    }
 
-/** The entries of the cluster, followed by {@code state}, because the last of them can be five minutes old. */
-public List<Entry> upTo(ClusterState state) { return Stream.concat(of(state.clusterId()).stream(), present(state).stream()).toList(); }
+    /** The entries of the cluster, followed by {@code state}, because the last of them can be five minutes old. */
+    public List<Entry> upTo(ClusterState state) {
+        return Stream.concat(of(state.clusterId()).stream(), present(state).stream())
+                .toList();
+    }
 
-private Optional<Entry> present(ClusterState state) {
-Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    private Optional<Entry> present(ClusterState state) {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         List<EndpointStatus> statuses = state.members().stream()
                 .flatMap(member -> member.status().stream())
                 .toList();
         Optional<EndpointStatus> largest = statuses.stream().max(Comparator.comparingLong(EndpointStatus::dbSize));
-        
+
         long revision = statuses.stream()
                 .mapToLong(status -> status.header().revision())
                 .max()

@@ -146,13 +146,13 @@ public record UndoJournal(StateDirectory stateDirectory, Sessions sessions, Cloc
     }
 
     /** The file from which {@code writes} of one command can be undone without etcd's history. */
-public Optional<UndoFile> fileOf(List<Write> writes) {
-Write first = writes.getFirst();
-UndoFile file = deleted(first.cluster(), first.revision());
-return writes.size() == 1 && file.holds(first.range()) ? Optional.of(file) : Optional.empty();
-}
+    public Optional<UndoFile> fileOf(List<Write> writes) {
+        Write first = writes.getFirst();
+        UndoFile file = deleted(first.cluster(), first.revision());
+        return writes.size() == 1 && file.holds(first.range()) ? Optional.of(file) : Optional.empty();
+    }
 
-Entry begin() {
+    Entry begin() {
         return new Entry();
     }
 

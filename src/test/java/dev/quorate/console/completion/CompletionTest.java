@@ -1,7 +1,5 @@
 package dev.quorate.console.completion;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
@@ -13,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What shells ask the program when Tab is pressed. */
 class CompletionTest {
@@ -83,9 +83,17 @@ class CompletionTest {
         return new Program(home).withLeadingOptions(List.of("__complete", "--"));
     }
 
-@ParameterizedTest
-@CsvSource({"cluster up --option quota, quota-backend-bytes=", "wait hea, healthy", "assert healthy and q, quorum", "on a, all", "help resta, restart", "help add a u, user"})
-void completesOptionsConditionsHostsAndTasks(String line, String word) {
-assertThat(completion().run(line.split(" ")).output().lines().map(row -> row.split("\t")[0])).containsExactly(word);
-}
+    @ParameterizedTest
+    @CsvSource({
+        "cluster up --option quota, quota-backend-bytes=",
+        "wait hea, healthy",
+        "assert healthy and q, quorum",
+        "on a, all",
+        "help resta, restart",
+        "help add a u, user"
+    })
+    void completesOptionsConditionsHostsAndTasks(String line, String word) {
+        assertThat(completion().run(line.split(" ")).output().lines().map(row -> row.split("\t")[0]))
+                .containsExactly(word);
+    }
 }

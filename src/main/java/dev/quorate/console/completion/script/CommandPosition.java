@@ -89,7 +89,7 @@ record CommandPosition(String path, List<Entry> words, List<String> also, List<E
         }
         return switch (type.completes()) {
             case VALUE, NOTHING, CHOICE -> "";
-case OPTION -> ""; // a shell would put a space after the =
+            case OPTION -> ""; // a shell would put a space after the =
             case FILE -> "file";
             case DIRECTORY -> "directory";
             case KEY,
@@ -104,7 +104,9 @@ case OPTION -> ""; // a shell would put a space after the =
                     REVISION,
                     USER,
                     ROLE,
-                    HOST, HOSTS, CONDITION,
+                    HOST,
+                    HOSTS,
+                    CONDITION,
                     CERTIFICATE,
                     SNAPSHOT,
                     SETTING,

@@ -1,12 +1,12 @@
 package dev.quorate.feature.admin.access;
 
-import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.adapter.etcd.Access;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.Connections;
 import java.util.List;
 
@@ -17,9 +17,10 @@ public record AccessCommands(Connections connections) implements CommandGroup {
             Argument.required("right", ValueTypes.choice(Right.class), "type of access to check");
     private static final PermittedKeys KEYS = PermittedKeys.named("checks");
 
-    private static final String NOT_ENFORCED = "authentication is disabled, so every client has full access; this answer applies once it is enabled";
+    private static final String NOT_ENFORCED =
+            "authentication is disabled, so every client has full access; this answer applies once it is enabled";
 
-@Override
+    @Override
     public List<CommandSpec> commands() {
         return List.of(AccessWords.command(
                         "access can", "Checks whether a user may read or write keys, and shows which role allows it")
@@ -42,7 +43,10 @@ public record AccessCommands(Connections connections) implements CommandGroup {
             invocation.note(NOT_ENFORCED);
         }
         var view = new AccessDecisionView(decision);
-if (invocation.format() == OutputFormat.AUTO) { decision.requireAllowed(view.why()); }
-invocation.print(view); decision.requireAllowed("");
+        if (invocation.format() == OutputFormat.AUTO) {
+            decision.requireAllowed(view.why());
+        }
+        invocation.print(view);
+        decision.requireAllowed("");
     }
 }

@@ -68,10 +68,10 @@ record AccessDecision(
     }
 
     /**
- * @param why ends the message if that is the only answer, as at a terminal
- * @throws OperatorException if it is refused, so that scripts can use the exit status
- */
-void requireAllowed(String why) {
+     * @param why ends the message if that is the only answer, as at a terminal
+     * @throws OperatorException if it is refused, so that scripts can use the exit status
+     */
+    void requireAllowed(String why) {
         if (allowed) {
             return;
         }

@@ -1,12 +1,12 @@
 package dev.quorate.feature.admin.access;
 
-import dev.quorate.session.SettingName;
-import dev.quorate.session.Session;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.EtcdctlMode;
+import dev.quorate.session.Session;
+import dev.quorate.session.SettingName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -25,7 +25,8 @@ public record AccessFeature(SharedServices shared, List<String> watchdog) implem
         return List.of(
                 new AuthCommands(
                         shared.connections(),
-                        new AuthGuard(shared.sessions(), shared.connections(), shared.clients(), watchdog, this::logInAsRoot),
+                        new AuthGuard(
+                                shared.sessions(), shared.connections(), shared.clients(), watchdog, this::logInAsRoot),
                         notice::beforeEnabling),
                 new UserCommands(shared.connections(), notice, EtcdctlMode.isOn(shared.environment())),
                 new RoleCommands(shared.connections()),
@@ -33,12 +34,12 @@ public record AccessFeature(SharedServices shared, List<String> watchdog) implem
     }
 
     private void logInAsRoot(String password) {
-Session root = shared.resolver().with(shared.sessions().standing(), SettingName.USER, RootUser.NAME);
-shared.connections().rememberPassword(root, password);
-shared.sessions().change(root);
-}
+        Session root = shared.resolver().with(shared.sessions().standing(), SettingName.USER, RootUser.NAME);
+        shared.connections().rememberPassword(root, password);
+        shared.sessions().change(root);
+    }
 
-/** Does the work of the process that {@code watchdog} starts. */
+    /** Does the work of the process that {@code watchdog} starts. */
     public static void runWatchdog(EtcdClientFactory clients, InputStream fromConsole, OutputStream toConsole)
             throws IOException, InterruptedException {
         AuthWatchdog.serve(clients, fromConsole, toConsole);

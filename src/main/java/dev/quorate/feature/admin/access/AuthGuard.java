@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.access;
 
-import dev.quorate.base.job.JobScope;
 import dev.quorate.adapter.etcd.Access;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
@@ -8,6 +7,7 @@ import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
 import dev.quorate.base.concurrent.Rollback;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.JobScope;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
@@ -21,13 +21,20 @@ import java.util.UUID;
 /**
  * Keeps an operator at a terminal from enabling or disabling authentication by mistake. Scripts are not asked, as in etcdctl.
  */
-record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory clients, List<String> watchdogCommand, RootLogin rootLogin) {
+record AuthGuard(
+        Sessions sessions,
+        Connections connections,
+        EtcdClientFactory clients,
+        List<String> watchdogCommand,
+        RootLogin rootLogin) {
 
     /** Lets later commands use the password that the operator has typed for root. */
-@FunctionalInterface
-interface RootLogin { void keep(String password); }
+    @FunctionalInterface
+    interface RootLogin {
+        void keep(String password);
+    }
 
-/** Tells the operator which clients are affected. */
+    /** Tells the operator which clients are affected. */
     @FunctionalInterface
     interface Notice {
         void show(Invocation invocation) throws InterruptedException;
@@ -93,15 +100,20 @@ interface RootLogin { void keep(String password); }
                     "authentication was disabled again because you did not confirm",
                     "to allow more time, run: auth enable --confirm-within 10m");
         }
-        if (sessions.current().login().isEmpty() && login.credentials().orElse(null) instanceof Credentials typed) { stayLoggedIn(invocation, typed); } }
+        if (sessions.current().login().isEmpty() && login.credentials().orElse(null) instanceof Credentials typed) {
+            stayLoggedIn(invocation, typed);
+        }
+    }
 
-/** The password must not reach another cluster than the one for which it was typed. */
-private void stayLoggedIn(Invocation invocation, Credentials typed) {
-if (sessions.atPrompt() && !JobScope.isActive() && sessions.current().hasEndpointsOf(sessions.standing())) {
-rootLogin.keep(typed.password());
-invocation.note("you are now logged in as root");
-} else { invocation.note("to log in, add --user root to later commands"); }
-}
+    /** The password must not reach another cluster than the one for which it was typed. */
+    private void stayLoggedIn(Invocation invocation, Credentials typed) {
+        if (sessions.atPrompt() && !JobScope.isActive() && sessions.current().hasEndpointsOf(sessions.standing())) {
+            rootLogin.keep(typed.password());
+            invocation.note("you are now logged in as root");
+        } else {
+            invocation.note("to log in, add --user root to later commands");
+        }
+    }
 
     void beforeDisabling(Invocation invocation) {
         if (invocation.interactive() && isDisabled()) {

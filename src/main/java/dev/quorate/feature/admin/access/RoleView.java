@@ -71,13 +71,17 @@ record RoleView(String role, Permissions permissions) implements View {
                 .toList();
     }
 
-    @Override public boolean tabular() { return !role.equals(ROOT) && !permissions.permissions().isEmpty(); }
+    @Override
+    public boolean tabular() {
+        return !role.equals(ROOT) && !permissions.permissions().isEmpty();
+    }
 
-@Override
+    @Override
     public void lines(LineSink out) {
-if (out.decodes() && !tabular()) {
-out.line("Role " + role + (role.equals(ROOT) ? " may do everything" : " has no permissions"));
-return; }
+        if (out.decodes() && !tabular()) {
+            out.line("Role " + role + (role.equals(ROOT) ? " may do everything" : " has no permissions"));
+            return;
+        }
         out.line("Role " + role);
         out.line("KV Read:");
         lines(Permission.Type.READ, out);

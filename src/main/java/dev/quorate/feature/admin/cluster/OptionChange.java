@@ -1,12 +1,12 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Secrecy;
 import dev.quorate.kernel.command.UndeclaredWords;
@@ -25,7 +25,9 @@ record OptionChange(String name, String value) {
 
     static final Flag<List<OptionChange>> FLAG = Flag.repeated(
             "option",
-            ValueType.of("name=value", OptionChange::parse).completing(CompletionKind.OPTION).keeping(new Secrecy("option", (word, _) -> shown(word))),
+            ValueType.of("name=value", OptionChange::parse)
+                    .completing(CompletionKind.OPTION)
+                    .keeping(new Secrecy("option", (word, _) -> shown(word))),
             "sets this etcd option in the cluster file and on all members; can be repeated");
 
     private static String shown(String word) {

@@ -127,8 +127,8 @@ record Journals(Invocation invocation, List<Host> hosts, List<Host> withSudo) {
 
     /** Follows the journals until interrupted, or until every host has failed. */
     void follow(Request request, int width) throws InterruptedException {
-        JournalMerger merging =
-                new JournalMerger(entries -> invocation.print(new LogsView(entries, nameWidth(), true, invocation.mayShorten())));
+        JournalMerger merging = new JournalMerger(
+                entries -> invocation.print(new LogsView(entries, nameWidth(), true, invocation.mayShorten())));
         int all = Math.max(width, hosts.size());
         List<HostReply<Integer>> answers = merging.during(() -> HostReplies.ofHosts(
                 hosts, all, host -> new JournalTail(host, request, merging, invocation::note).run()));

@@ -29,12 +29,19 @@ record LogsView(List<LogEntry> rows, int width, boolean live, boolean brief) imp
     @Override
     public void lines(LineSink out) {
         for (LogEntry entry : rows) {
-String origin = time(entry) + "  " + entry.host() + " ".repeat(width - entry.host().length()) + "  ";
-if (brief) {
-ShownMessage shown = ShownMessage.of(entry.message());
-"%s%-5s  %s".formatted(origin, shown.level(), shown.text()).lines().forEach(out::words);
-} else { out.line(origin + entry.message()); }
-} }
+            String origin = time(entry) + "  " + entry.host()
+                    + " ".repeat(width - entry.host().length()) + "  ";
+            if (brief) {
+                ShownMessage shown = ShownMessage.of(entry.message());
+                "%s%-5s  %s"
+                        .formatted(origin, shown.level(), shown.text())
+                        .lines()
+                        .forEach(out::words);
+            } else {
+                out.line(origin + entry.message());
+            }
+        }
+    }
 
     private static String time(LogEntry entry) {
         return entry.time().substring(0, MILLISECONDS).replace('T', ' ');

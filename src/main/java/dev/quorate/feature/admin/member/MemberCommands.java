@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.member;
 
-import dev.quorate.session.Sessions;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.MemberList;
@@ -19,12 +18,14 @@ import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.output.Compat;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Reply;
+import dev.quorate.session.Sessions;
 import dev.quorate.session.view.HexIds;
 import java.time.Duration;
 import java.util.List;
 
 /** The commands {@code member …}. */
-record MemberCommands(Sessions sessions, Connections connections, boolean asEtcdctl, ManualStart start, RemovedMember file)
+record MemberCommands(
+        Sessions sessions, Connections connections, boolean asEtcdctl, ManualStart start, RemovedMember file)
         implements CommandGroup {
 
     private static final String GROUP = "Membership";
@@ -109,7 +110,8 @@ record MemberCommands(Sessions sessions, Connections connections, boolean asEtcd
     private void add(Invocation invocation) throws Exception {
         PeerUrls urls = PeerUrls.parse(invocation.get(PEER_URLS));
         boolean learner = invocation.get(LEARNER);
-        new VoteGuard(connections).beforeAdding(invocation, invocation.get(NEW_NAME), learner, urls, sessions.atPrompt());
+        new VoteGuard(connections)
+                .beforeAdding(invocation, invocation.get(NEW_NAME), learner, urls, sessions.atPrompt());
         Compat release = asEtcdctl && learner ? releaseOfServers() : Compat.AUTO;
         var added = new MemberAddedView(
                 connected().change(() -> membership().add(urls, learner)),

@@ -13,7 +13,8 @@ public record MemberFeature(SharedServices shared, SnapshotTaker snapshots) impl
     @Override
     public List<CommandGroup> commands() {
         return List.of(
-                new MemberCommands(shared.sessions(), 
+                new MemberCommands(
+                        shared.sessions(),
                         shared.connections(),
                         EtcdctlMode.isOn(shared.environment()),
                         new ManualStart(shared),

@@ -25,11 +25,12 @@ import java.util.Optional;
 record VoteGuard(Connections connections) {
 
     /**
- * Checks the quorum, because a new voter counts from the moment it is added, whether it ever starts or not.
- *
- * @param atPrompt whether to ask also if the cluster keeps its quorum, but could no longer lose a member
- */
-void beforeAdding(Invocation invocation, String name, boolean learner, PeerUrls urls, boolean atPrompt) throws InterruptedException {
+     * Checks the quorum, because a new voter counts from the moment it is added, whether it ever starts or not.
+     *
+     * @param atPrompt whether to ask also if the cluster keeps its quorum, but could no longer lose a member
+     */
+    void beforeAdding(Invocation invocation, String name, boolean learner, PeerUrls urls, boolean atPrompt)
+            throws InterruptedException {
         Optional<ClusterState> state = probed();
         state.ifPresent(seen -> refuseTaken(urls, seen, 0));
         if (state.isEmpty() || learner || !invocation.interactive()) {
@@ -38,12 +39,15 @@ void beforeAdding(Invocation invocation, String name, boolean learner, PeerUrls 
         Quorum now = state.get().votes();
         Quorum after = QuorumPolicy.mayJoin(state.get(), false).votes();
         String consequence = "Until " + name + " has started, " + counted(after);
-String safer = " To avoid this, use --learner.";
-if (!now.survives(after)) {
-new Confirmation(invocation).of(new Risk.Loss(consequence + " It will not accept writes during that time." + safer, name));
-} else if (atPrompt && now.tolerance() > 0 && after.tolerance() == 0) {
-new Confirmation(invocation).of(new Risk.Disruption(consequence + safer));
-} else { invocation.note(consequence); }
+        String safer = " To avoid this, use --learner.";
+        if (!now.survives(after)) {
+            new Confirmation(invocation)
+                    .of(new Risk.Loss(consequence + " It will not accept writes during that time." + safer, name));
+        } else if (atPrompt && now.tolerance() > 0 && after.tolerance() == 0) {
+            new Confirmation(invocation).of(new Risk.Disruption(consequence + safer));
+        } else {
+            invocation.note(consequence);
+        }
     }
 
     /**

@@ -204,7 +204,8 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
         StoreRevocations revocations = new StoreRevocations(store);
         if (!invocation.dryRun()) {
             Path list = revocations.refresh(passphrases.authority(invocation, store), invocation.get(LIST_DAYS));
-            RevocationAdvice.afterRefresh(list, stores.validSpec(invocation), revocations.serials()).forEach(invocation::note);
+            RevocationAdvice.afterRefresh(list, stores.validSpec(invocation), revocations.serials())
+                    .forEach(invocation::note);
         }
         invocation.print(AuthorityViews.list(store, revocations.serials()));
     }

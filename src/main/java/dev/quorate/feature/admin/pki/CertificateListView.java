@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 record CertificateListView(List<Row> rows, Instant now, Set<String> pending) implements TableView, Foldable {
 
-private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1", "0:0:0:0:0:0:0:1");
+    private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1", "0:0:0:0:0:0:0:1");
 
     /**
      * @param name in the store, or that of the member that serves it
@@ -46,13 +46,14 @@ private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::
         }
 
         /** Nearly every certificate has the loopback names, so they are shown only if it has no other. */
-private List<String> ownNames() {
-List<String> all = names(AlternativeName::value);
-List<String> own = all.stream().filter(name -> !LOOPBACK.contains(name)).toList();
-return own.isEmpty() ? all : own;
-}
+        private List<String> ownNames() {
+            List<String> all = names(AlternativeName::value);
+            List<String> own =
+                    all.stream().filter(name -> !LOOPBACK.contains(name)).toList();
+            return own.isEmpty() ? all : own;
+        }
 
-private String authority() {
+        private String authority() {
             return certificate.issuer().commonName().orElseGet(certificate.issuer()::toString);
         }
     }
@@ -114,11 +115,16 @@ private String authority() {
 
     /** Without empty columns, and without the subject, the key, the serial number and the paths, which {@code -w table} has. */
     @Override
-    public Table forPerson(Table table) { return summary(Row::ownNames); }
+    public Table forPerson(Table table) {
+        return summary(Row::ownNames);
+    }
 
-@Override public Table inFull(Table table) { return summary(row -> row.names(AlternativeName::value)); }
+    @Override
+    public Table inFull(Table table) {
+        return summary(row -> row.names(AlternativeName::value));
+    }
 
-private Table summary(Function<Row, List<String>> hosts) {
+    private Table summary(Function<Row, List<String>> hosts) {
         if (rows.isEmpty()) {
             return Table.leftAligned(List.of(), List.of());
         }

@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.pki;
 
-import java.util.Set;
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What the operator must do before the members refuse a revoked certificate. */
 final class RevocationAdvice {
@@ -18,11 +18,13 @@ final class RevocationAdvice {
     private RevocationAdvice() {}
 
     /** An empty list matters only to members that already read the list. */
-static List<String> afterRefresh(Path list, Optional<ClusterSpec> cluster, Set<String> revoked) {
-return revoked.isEmpty() && cluster.filter(RevocationAdvice::readsList).isEmpty() ? List.of("no certificate has been revoked, so the list is empty") : of(list, cluster);
-}
+    static List<String> afterRefresh(Path list, Optional<ClusterSpec> cluster, Set<String> revoked) {
+        return revoked.isEmpty() && cluster.filter(RevocationAdvice::readsList).isEmpty()
+                ? List.of("no certificate has been revoked, so the list is empty")
+                : of(list, cluster);
+    }
 
-/** @param cluster empty if the PKI belongs to no known cluster */
+    /** @param cluster empty if the PKI belongs to no known cluster */
     static List<String> of(Path list, Optional<ClusterSpec> cluster) {
         String copy = "copy %s to each member's %s".formatted(list, OPTION);
         if (cluster.isEmpty()) {
@@ -51,5 +53,9 @@ return revoked.isEmpty() && cluster.filter(RevocationAdvice::readsList).isEmpty(
         return options.keySet().stream().anyMatch(setting -> setting.flag().equals(OPTION));
     }
 
-private static boolean readsList(ClusterSpec cluster) { return hasOption(cluster.configuration().options()) || cluster.members().stream().allMatch(member -> hasOption(member.overrides().options())); }
+    private static boolean readsList(ClusterSpec cluster) {
+        return hasOption(cluster.configuration().options())
+                || cluster.members().stream()
+                        .allMatch(member -> hasOption(member.overrides().options()));
+    }
 }

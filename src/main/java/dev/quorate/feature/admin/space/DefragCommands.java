@@ -2,7 +2,6 @@ package dev.quorate.feature.admin.space;
 
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.base.time.Sleeper;
-import dev.quorate.session.health.ClusterState;
 import dev.quorate.change.runner.ApiOperationRunner;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.kernel.command.CommandGroup;
@@ -11,6 +10,7 @@ import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueType;
+import dev.quorate.session.health.ClusterState;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -67,10 +67,13 @@ record DefragCommands(
         done.report(invocation);
     }
 
-private void rolling(Invocation invocation) throws Exception {
-ClusterState state = survey.state();
-DefragRule rule = new SizeRefresh(survey.connections().client().leases(), Sleeper.real())
-.prepare(invocation, state.raised(Alarm.Type.NOSPACE), invocation.get(WHEN).orElse(DefragRule.DEFAULT));
-operations.get().run(invocation, new DefragmentCluster(policies.policy(invocation, state, rule)));
-}
+    private void rolling(Invocation invocation) throws Exception {
+        ClusterState state = survey.state();
+        DefragRule rule = new SizeRefresh(survey.connections().client().leases(), Sleeper.real())
+                .prepare(
+                        invocation,
+                        state.raised(Alarm.Type.NOSPACE),
+                        invocation.get(WHEN).orElse(DefragRule.DEFAULT));
+        operations.get().run(invocation, new DefragmentCluster(policies.policy(invocation, state, rule)));
+    }
 }

@@ -20,7 +20,7 @@ sealed interface DefragRule {
     /** The default rule: for 10% free space or less, defragmenting costs more than it gains. */
     DefragRule DEFAULT = new Comparison(Measure.FRAGMENTED, Relation.MORE, 10);
 
-DefragRule HALF_FULL = new Comparison(Measure.FULL, Relation.AT_LEAST, 50);
+    DefragRule HALF_FULL = new Comparison(Measure.FULL, Relation.AT_LEAST, 50);
 
     /**
      * The rule for a database that is full or fills up: any that takes half of its quota. Its free space is not considered, because

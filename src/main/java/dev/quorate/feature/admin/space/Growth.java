@@ -53,9 +53,11 @@ record Growth(SizeLog.Entry since, SizeLog.Entry now) {
     String text() {
         long bytes = bytesPerDay();
         if (bytes < 0) {
-// A compaction frees space at once, so this is no rate.
-return "the database uses %s less than at %s".formatted(ByteSize.text(since.inUse() - now.inUse()), since.time());
-}
-return "the database grows by %s and gains %,d revisions per day, measured since %s".formatted(ByteSize.text(bytes), revisionsPerDay(), since.time());
+            // A compaction frees space at once, so this is no rate.
+            return "the database uses %s less than at %s"
+                    .formatted(ByteSize.text(since.inUse() - now.inUse()), since.time());
+        }
+        return "the database grows by %s and gains %,d revisions per day, measured since %s"
+                .formatted(ByteSize.text(bytes), revisionsPerDay(), since.time());
     }
 }

@@ -1,10 +1,10 @@
 package dev.quorate.feature.admin.space;
 
-import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
@@ -31,7 +31,7 @@ record SpaceCommands(SpaceSurvey survey, SpaceRecovery recovery) implements Comm
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("space", "Shows how full the databases are, and what fills them")
-.arguments(ConsoleFlags.CLUSTER)
+                        .arguments(ConsoleFlags.CLUSTER)
                         .example("space")
                         .group(GROUP)
                         .answeredByMembers()

@@ -93,7 +93,8 @@ record Compaction(Connections connections, Sessions sessions, SizeLog sizes, Com
     void run(Invocation invocation) throws InterruptedException {
         requireOneExtent(invocation);
         Optional<Long> named = invocation.get(REVISION);
-        if (named.isPresent()) { guard.before(invocation, named.get());
+        if (named.isPresent()) {
+            guard.before(invocation, named.get());
             invocation.print(compact(named.get(), invocation.get(PHYSICAL)));
             return;
         }
@@ -106,7 +107,8 @@ record Compaction(Connections connections, Sessions sessions, SizeLog sizes, Com
             invocation.note("would compact up to revision " + revision);
             return;
         }
-        guard.before(invocation, revision); compactUnlessDone(invocation, revision);
+        guard.before(invocation, revision);
+        compactUnlessDone(invocation, revision);
     }
 
     private CompactionView compact(long revision, boolean physical) {

@@ -42,7 +42,8 @@ public final class KvCommands implements CommandGroup {
         this.journal = journal;
         this.offers = new UndoOffers(connections, journal);
         this.deletions = new DeletionGuard(connections, sessions);
-        this.compaction = new Compaction(connections, sessions, sizes, new CompactionGuard(connections, sessions, journal));
+        this.compaction =
+                new Compaction(connections, sessions, sizes, new CompactionGuard(connections, sessions, journal));
         this.divergence = new DivergenceGuard(connections, sessions);
     }
 

@@ -1,6 +1,5 @@
 package dev.quorate.feature.data.kv;
 
-import dev.quorate.base.failure.Refusal;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.Keys;
@@ -10,6 +9,7 @@ import dev.quorate.backup.history.ClusterPast;
 import dev.quorate.backup.history.PastKeys;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
@@ -75,33 +75,49 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
     /** Requires either {@code --last} or {@code --undo-file} alone, or a key with a revision or a time. */
     private static void requireWhole(Values values) {
         boolean point = values.given(REVISION) || values.given(ClusterPast.AT);
-        
+
         boolean anyNamed = values.get(KEY).isPresent() || point || values.get(PREFIX);
         Contradiction.refuseBoth(values.given(REVISION), "--rev", values.given(ClusterPast.AT), "--at");
         Contradiction.refuseBoth(values.get(LAST), "--last", values.given(FILE), "--undo-file");
         boolean undo = values.get(LAST) || values.given(FILE);
-if (undo && anyNamed) {
-String flag = values.get(LAST) ? "--last" : "--undo-file";
-throw OperatorException.of(ExitCode.BAD_ARGUMENTS, flag + " undoes a whole command, so it takes no key, revision or time", "specify only " + flag);
-}
-if (!undo && values.get(KEY).isEmpty()) {
-throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "kv revert needs a key", "write kv revert KEY --rev N; to undo your last write, run kv revert --last");
-}
-if (!undo && !point) {
-throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "kv revert needs a revision or a time to go back to", "add --rev N or --at TIME; to see the revisions, run kv history " + Quoting.of(values.get(KEY).orElseThrow()) + (values.get(PREFIX) ? " --prefix" : ""));
-}
-values.get(REVISION).ifPresent(RevisionPair::requireRevision); }
+        if (undo && anyNamed) {
+            String flag = values.get(LAST) ? "--last" : "--undo-file";
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    flag + " undoes a whole command, so it takes no key, revision or time",
+                    "specify only " + flag);
+        }
+        if (!undo && values.get(KEY).isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "kv revert needs a key",
+                    "write kv revert KEY --rev N; to undo your last write, run kv revert --last");
+        }
+        if (!undo && !point) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "kv revert needs a revision or a time to go back to",
+                    "add --rev N or --at TIME; to see the revisions, run kv history "
+                            + Quoting.of(values.get(KEY).orElseThrow()) + (values.get(PREFIX) ? " --prefix" : ""));
+        }
+        values.get(REVISION).ifPresent(RevisionPair::requireRevision);
+    }
 
     void run(Invocation invocation) throws InterruptedException {
         requireWhole(invocation);
-try { revert(invocation); } catch (OperatorException e) {
-if (e.failure().refusal() != Refusal.COMPACTED || !invocation.get(LAST)) { throw e; }
-throw e.describedAs(e.failure().withWhat("the last write cannot be undone, because a compaction has removed the old values")
-.withHint("restore them from a backup: run snapshot list, and then snapshot put-back FILE KEY"));
-}
-}
+        try {
+            revert(invocation);
+        } catch (OperatorException e) {
+            if (e.failure().refusal() != Refusal.COMPACTED || !invocation.get(LAST)) {
+                throw e;
+            }
+            throw e.describedAs(e.failure()
+                    .withWhat("the last write cannot be undone, because a compaction has removed the old values")
+                    .withHint("restore them from a backup: run snapshot list, and then snapshot put-back FILE KEY"));
+        }
+    }
 
-private void revert(Invocation invocation) throws InterruptedException {
+    private void revert(Invocation invocation) throws InterruptedException {
         Keys keys = connections.client().keys();
         KeyRestore restore = new KeyRestore(connections, journal);
         if (invocation.get(KEY).isEmpty()) {
@@ -189,6 +205,10 @@ private void revert(Invocation invocation) throws InterruptedException {
             invocation.note("Undoing the last write from this machine (revision %d). Run the command again to redo it."
                     .formatted(writes.getLast().revision()));
         }
-        return journal.fileOf(writes).map(file -> List.of(file.undone())).orElseGet(() -> WriteSpan.of(writes).stream().map(span -> span.undone(keys)).toList());
+        return journal.fileOf(writes)
+                .map(file -> List.of(file.undone()))
+                .orElseGet(() -> WriteSpan.of(writes).stream()
+                        .map(span -> span.undone(keys))
+                        .toList());
     }
 }

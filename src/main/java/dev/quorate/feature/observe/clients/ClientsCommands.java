@@ -1,8 +1,8 @@
 package dev.quorate.feature.observe.clients;
 
-import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.session.passphrase.SudoFlags;
@@ -17,7 +17,7 @@ record ClientsCommands(ClientInventory inventory) implements CommandGroup {
     @Override
     public List<CommandSpec> commands() {
         return List.of(CommandSpec.named("clients", "Shows the applications and clients that use the cluster")
-.arguments(ConsoleFlags.CLUSTER)
+                .arguments(ConsoleFlags.CLUSTER)
                 .example("clients")
                 .group("Health")
                 .answeredByMembers()

@@ -1,6 +1,5 @@
 package dev.quorate.feature.observe.doctor;
 
-import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
@@ -17,6 +16,7 @@ import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
@@ -45,7 +45,7 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
     @Override
     public List<CommandSpec> commands() {
         return List.of(CommandSpec.named("doctor", "Checks the cluster for problems and suggests how to fix them")
-.arguments(ConsoleFlags.CLUSTER)
+                .arguments(ConsoleFlags.CLUSTER)
                 .group("Health")
                 .answeredByMembers()
                 .writesMetrics()

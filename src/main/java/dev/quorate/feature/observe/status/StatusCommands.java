@@ -20,7 +20,7 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("status", "Shows every member of the cluster, and whether the cluster has quorum")
-.arguments(ConsoleFlags.CLUSTER)
+                        .arguments(ConsoleFlags.CLUSTER)
                         .example("status")
                         .group("Health")
                         .answeredByMembers()

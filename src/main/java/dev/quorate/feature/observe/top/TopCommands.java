@@ -1,8 +1,8 @@
 package dev.quorate.feature.observe.top;
 
-import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
@@ -29,7 +29,7 @@ record TopCommands(ClusterMonitors monitors) implements CommandGroup {
     @Override
     public List<CommandSpec> commands() {
         return List.of(CommandSpec.named("top", "Shows a live view of the members")
-.arguments(ConsoleFlags.CLUSTER)
+                .arguments(ConsoleFlags.CLUSTER)
                 .group("Health")
                 .answeredByMembers()
                 .notRepeatable()

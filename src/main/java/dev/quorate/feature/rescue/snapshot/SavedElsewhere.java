@@ -31,14 +31,24 @@ record SavedElsewhere(ClusterDirectory cluster) {
 
     /** Empty if it is not newer than {@code other}, or no longer exists. */
     Optional<Path> newerThan(LastSnapshot other) {
-return last().filter(found -> found.manifest().isPresent() ? found.revision() > other.revision() : found.saved().isAfter(other.saved())).map(StoredSnapshot::file);
-}
+        return last().filter(found -> found.manifest().isPresent()
+                        ? found.revision() > other.revision()
+                        : found.saved().isAfter(other.saved()))
+                .map(StoredSnapshot::file);
+    }
 
-/** Empty if it no longer exists, or if its manifest does not show that it is still a snapshot of the cluster {@code name}. */
-Optional<StoredSnapshot> stillOf(String name) { return last().filter(found -> found.cluster().equals(name)); }
+    /** Empty if it no longer exists, or if its manifest does not show that it is still a snapshot of the cluster {@code name}. */
+    Optional<StoredSnapshot> stillOf(String name) {
+        return last().filter(found -> found.cluster().equals(name));
+    }
 
-private Optional<StoredSnapshot> last() {
-try { return Optional.of(StoredSnapshot.of(Path.of(Files.readString(record())))); } catch (IOException | InvalidPathException _) { return Optional.empty(); } }
+    private Optional<StoredSnapshot> last() {
+        try {
+            return Optional.of(StoredSnapshot.of(Path.of(Files.readString(record()))));
+        } catch (IOException | InvalidPathException _) {
+            return Optional.empty();
+        }
+    }
 
     private Path record() {
         return cluster.path(StateFile.SAVED_ELSEWHERE);

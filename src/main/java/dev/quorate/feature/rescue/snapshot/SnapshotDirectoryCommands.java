@@ -172,10 +172,11 @@ public record SnapshotDirectoryCommands(
                 new Retention(Math.toIntExact(Math.clamp(invocation.get(KEEP), 1, 1_000_000)), invocation.get(WITHIN));
         Pruning pruning = Pruning.of(storage, storage.newestFirst(), retention, clock.instant());
         String scope = " in %s (keeping %s)".formatted(storage.location(""), retention.text());
-if (pruning.isEmpty() || invocation.dryRun()) {
-invocation.note((pruning.isEmpty() ? "nothing to delete" : "would delete " + pruning.text()) + scope);
-return; }
-new Confirmation(invocation).of(new Risk.Disruption("will delete " + pruning.text() + scope));
+        if (pruning.isEmpty() || invocation.dryRun()) {
+            invocation.note((pruning.isEmpty() ? "nothing to delete" : "would delete " + pruning.text()) + scope);
+            return;
+        }
+        new Confirmation(invocation).of(new Risk.Disruption("will delete " + pruning.text() + scope));
         copier.verifyNewest(storage, pruning.snapshots());
         pruning.apply();
         invocation.print(new StoredSnapshotsView(SnapshotLocations.Found.all(storage, pruning.snapshots())));

@@ -1,6 +1,5 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import java.util.Comparator;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.backup.snapshot.DataLoss;
 import dev.quorate.backup.snapshot.LastSnapshot;
@@ -90,7 +89,9 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
 
     private Stream<StoredSnapshot> backups(String cluster, long id) {
         var directory = new ClusterDirectory(shared.stateDirectory().cluster(cluster));
-return Stream.concat(newestFirst(cluster), new SavedElsewhere(directory).stillOf(cluster).stream()).sorted(StoredSnapshot.NEWEST_FIRST).filter(new SnapshotOwner(id, RecordCopies.in(directory.identity()))::owns);
+        return Stream.concat(newestFirst(cluster), new SavedElsewhere(directory).stillOf(cluster).stream())
+                .sorted(StoredSnapshot.NEWEST_FIRST)
+                .filter(new SnapshotOwner(id, RecordCopies.in(directory.identity()))::owns);
     }
 
     private Optional<LastSnapshot> firstUndamaged(Stream<StoredSnapshot> snapshots) {

@@ -1,7 +1,5 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.backup.snapshot.LocalStorage;
-import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.backup.destination.BackupDestination;
 import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.destination.DestinationSurvey;
@@ -10,9 +8,11 @@ import dev.quorate.backup.destination.SnapshotLocations;
 import dev.quorate.backup.destination.SnapshotName;
 import dev.quorate.backup.destination.Span;
 import dev.quorate.backup.snapshot.DataLoss;
+import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.OutputFormat;
@@ -46,7 +46,11 @@ record SnapshotListing(ContinuousBackups backups) {
             ScheduledSnapshots scheduled = backups.locations().scheduled();
             scheduled.problems().forEach(problem -> invocation.note("warning: " + problem));
             snapshots.addAll(scheduled.found());
-savedElsewhere().filter(found -> snapshots.stream().map(SnapshotLocations.Found::location).noneMatch(found.location()::equals)).ifPresent(snapshots::add);
+            savedElsewhere()
+                    .filter(found -> snapshots.stream()
+                            .map(SnapshotLocations.Found::location)
+                            .noneMatch(found.location()::equals))
+                    .ifPresent(snapshots::add);
             snapshots.sort(Comparator.comparing(SnapshotLocations.Found::snapshot, StoredSnapshot.NEWEST_FIRST));
             for (String known : backups.known().all()) {
                 caption.addAll(known.equals(storage.location("")) ? List.of() : spansOf(known));
@@ -110,9 +114,16 @@ savedElsewhere().filter(found -> snapshots.stream().map(SnapshotLocations.Found:
         }
     }
 
-private Optional<SnapshotLocations.Found> savedElsewhere() {
-return backups.locations().directoryPath().sessions().current().cluster()
-.flatMap(name -> new SavedElsewhere(new ClusterDirectory(backups.stateDirectory().cluster(name))).stillOf(name))
-.map(found -> new SnapshotLocations.Found(new LocalStorage(found.file().resolveSibling("")), found));
-}
+    private Optional<SnapshotLocations.Found> savedElsewhere() {
+        return backups.locations()
+                .directoryPath()
+                .sessions()
+                .current()
+                .cluster()
+                .flatMap(name -> new SavedElsewhere(
+                                new ClusterDirectory(backups.stateDirectory().cluster(name)))
+                        .stillOf(name))
+                .map(found -> new SnapshotLocations.Found(
+                        new LocalStorage(found.file().resolveSibling("")), found));
+    }
 }

@@ -1,12 +1,12 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.backup.snapshot.SnapshotCompression;
 import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
@@ -109,8 +109,11 @@ record SnapshotWriter(
 
         @Override
         public void lines(LineSink out) {
-            if (out.decodes()) { out.line("Snapshot saved at %s (%s of data)", file, ByteSize.text(saved.size())); return; }
-out.line("Snapshot saved at " + file);
+            if (out.decodes()) {
+                out.line("Snapshot saved at %s (%s of data)", file, ByteSize.text(saved.size()));
+                return;
+            }
+            out.line("Snapshot saved at " + file);
             if (!saved.storageVersion().isEmpty() && out.compat() != Compat.V3_5) {
                 out.line("Server version " + saved.storageVersion());
             }

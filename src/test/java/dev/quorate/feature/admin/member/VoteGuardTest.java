@@ -170,14 +170,18 @@ class VoteGuardTest {
                 .contains("2 of 4 voting members will be healthy (3 needed), so the cluster will have NO QUORUM");
     }
 
-    @Test void asksOnlyAtThePromptBeforeAnAddedVoterEndsTheTolerance() {
-cluster.answering("m3", 3, 1, 9);
+    @Test
+    void asksOnlyAtThePromptBeforeAnAddedVoterEndsTheTolerance() {
+        cluster.answering("m3", 3, 1, 9);
 
-assertThatThrownBy(() -> guard().beforeAdding(line().atTerminal().typing("no"), "etcd5", false, ELSEWHERE, true)).hasMessage("nothing was changed");
-assertThatCode(() -> guard().beforeAdding(line().atTerminal().typing("no"), "etcd5", false, ELSEWHERE, false)).doesNotThrowAnyException();
-}
+        assertThatThrownBy(
+                        () -> guard().beforeAdding(line().atTerminal().typing("no"), "etcd5", false, ELSEWHERE, true))
+                .hasMessage("nothing was changed");
+        assertThatCode(() -> guard().beforeAdding(line().atTerminal().typing("no"), "etcd5", false, ELSEWHERE, false))
+                .doesNotThrowAnyException();
+    }
 
-@Test
+    @Test
     void letsALearnerIn() {
         FakeInvocation invocation = line().atTerminal();
 

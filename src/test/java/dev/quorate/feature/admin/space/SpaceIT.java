@@ -150,15 +150,24 @@ class SpaceIT {
             Waits.await("the keys are in the file")
                     .until(() -> new CompactHistory(cluster, 1, quotas).inspect() instanceof StepState.Blocked);
 
-defragmentsWhatACompactionOfAnIdleClusterHasFreed(etcd); } }
+            defragmentsWhatACompactionOfAnIdleClusterHasFreed(etcd);
+        }
+    }
 
-private void defragmentsWhatACompactionOfAnIdleClusterHasFreed(EtcdCluster etcd) {
-program(etcd).scriptSucceeds("defrag; del / --prefix; put a b; compaction --keep 1");
-assertThat(program(etcd).succeeds("defrag", "--when", "used < 200kB", "--dry-run").errorText()).contains(SizeRefresh.STALE);
+    private void defragmentsWhatACompactionOfAnIdleClusterHasFreed(EtcdCluster etcd) {
+        program(etcd).scriptSucceeds("defrag; del / --prefix; put a b; compaction --keep 1");
+        assertThat(program(etcd)
+                        .succeeds("defrag", "--when", "used < 200kB", "--dry-run")
+                        .errorText())
+                .contains(SizeRefresh.STALE);
 
-Waits.await("the end of the compaction").untilAsserted(() -> assertThat(program(etcd).succeeds("defrag", "--when", "used < 200kB", "--yes").errorText()).contains("database size is now"));
-assertThat(program(etcd).succeeds("lease", "list").output()).isEqualTo("found 0 leases\n");
-}
+        Waits.await("the end of the compaction")
+                .untilAsserted(() -> assertThat(program(etcd)
+                                .succeeds("defrag", "--when", "used < 200kB", "--yes")
+                                .errorText())
+                        .contains("database size is now"));
+        assertThat(program(etcd).succeeds("lease", "list").output()).isEqualTo("found 0 leases\n");
+    }
 
     /** First a cluster that becomes full and is recovered, then one that is only defragmented: a client writes all the time. */
     @Test

@@ -1,10 +1,5 @@
 package dev.quorate.feature.data.kv;
 
-import java.util.List;
-import dev.quorate.session.SettingValues;
-import dev.quorate.session.ContextStore;
-import java.util.Map;
-import dev.quorate.session.SessionResolver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,8 +14,11 @@ import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.Connections;
+import dev.quorate.session.ContextStore;
 import dev.quorate.session.Session;
+import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
+import dev.quorate.session.SettingValues;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -35,6 +33,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,8 +97,8 @@ class CompactionIT {
                     .withEndpoints(etcd.endpoints().getFirst().text())
                     .withTimeouts("30s", "60s");
             program.scriptSucceeds("put a 1; put a 2");
-asksAtThePrompt(etcd);
-program.scriptSucceeds("user add root:pw; auth enable");
+            asksAtThePrompt(etcd);
+            program.scriptSucceeds("user add root:pw; auth enable");
             EtcdSettings root = etcd.longTimeoutSettings().withCredentials(new EtcdSettings.Credentials("root", "pw"));
             EtcdSettings hurried =
                     root.withTimeouts(new EtcdSettings.Timeouts(Duration.ofMillis(1), Duration.ofMinutes(1)));
@@ -151,18 +151,24 @@ program.scriptSucceeds("user add root:pw; auth enable");
         return invocation;
     }
 
-private void asksAtThePrompt(EtcdCluster etcd) {
-StateDirectory state = new StateDirectory(home);
-var resolver = new SessionResolver(Map.of("ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().text(), "ETCDCTL_DIAL_TIMEOUT", "30s"), new ContextStore(state));
-Sessions sessions = new Sessions(resolver.forConsole(SettingValues.NONE));
-try (Connections connections = new Connections(sessions, new GrpcClients())) {
-var commands = new KvCommands(connections, sessions, new SizeLog(state, clock), new UndoJournal(state, sessions, clock), false);
-for (String extent : List.of("3", "--keep=1")) {
-var declining = new FakeInvocation(Lines.bind(commands, "compaction", extent), OutputFormat.SIMPLE).atTerminal().typing("no");
+    private void asksAtThePrompt(EtcdCluster etcd) {
+        StateDirectory state = new StateDirectory(home);
+        var resolver = new SessionResolver(
+                Map.of("ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().text(), "ETCDCTL_DIAL_TIMEOUT", "30s"),
+                new ContextStore(state));
+        Sessions sessions = new Sessions(resolver.forConsole(SettingValues.NONE));
+        try (Connections connections = new Connections(sessions, new GrpcClients())) {
+            var commands = new KvCommands(
+                    connections, sessions, new SizeLog(state, clock), new UndoJournal(state, sessions, clock), false);
+            for (String extent : List.of("3", "--keep=1")) {
+                var declining = new FakeInvocation(Lines.bind(commands, "compaction", extent), OutputFormat.SIMPLE)
+                        .atTerminal()
+                        .typing("no");
 
-assertThatThrownBy(() -> declining.command().handler().run(declining)).hasMessage("nothing was changed");
-assertThat(String.join(" ", declining.notes())).contains("All history", "kv revert --last");
-}
-}
-}
+                assertThatThrownBy(() -> declining.command().handler().run(declining))
+                        .hasMessage("nothing was changed");
+                assertThat(String.join(" ", declining.notes())).contains("All history", "kv revert --last");
+            }
+        }
+    }
 }

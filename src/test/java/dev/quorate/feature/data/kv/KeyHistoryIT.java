@@ -225,11 +225,13 @@ class KeyHistoryIT {
         assertThat(program.run("snapshot", "verify", name).status()).isZero();
         assertThat(program.run("snapshot", "list", "-w", "json").output())
                 .contains("\"cluster\":\"prod\"", "\"member\":\"etcd1\"", "\"revision\":");
-        assertThat(program.run("snapshot", "prune", "--yes").errorText()).startsWith("nothing to delete in ").contains("(keeping the newest 10)");
+        assertThat(program.run("snapshot", "prune", "--yes").errorText())
+                .startsWith("nothing to delete in ")
+                .contains("(keeping the newest 10)");
 
-Path elsewhere = home.resolve("day.db");
-program.succeeds("snapshot", "save", elsewhere.toString());
-assertThat(program.run("snapshot", "list").output()).contains(name, elsewhere.toString());
+        Path elsewhere = home.resolve("day.db");
+        program.succeeds("snapshot", "save", elsewhere.toString());
+        assertThat(program.run("snapshot", "list").output()).contains(name, elsewhere.toString());
     }
 
     @Test

@@ -87,7 +87,7 @@ class BackupsManualE2E {
         Waits.await("the backup of the restored cluster")
                 .pollInterval(Duration.ofSeconds(2))
                 .until(() -> shell("quorate snapshot schedule status || true").contains(" ago, at revision 1000000"));
-        shell("quorate pki renew --all --install --yes");
+        shell("quorate pki renew --all --install --yes --passphrase-file passphrase.txt");
     }
 
     /** What the page takes for granted: Quorate, a cluster with some keys, rclone, and a bucket. */
@@ -142,7 +142,8 @@ class BackupsManualE2E {
     /** Only the files that the page says to keep reach the new machine. */
     private void loseTheDataAndTheOperatorsMachine() throws IOException {
         hosts.run("etcd1", "sh", "-c", "systemctl stop etcd && rm -r /var/lib/etcd/member /var/backups/etcd");
-        for (String kept : List.of("rclone.conf", "ca.crt", "ca.key")) {
+        Files.createDirectory(second.resolve("ca-copy"));
+        for (String kept : List.of("rclone.conf", "passphrase.txt", "ca-copy/ca.crt", "ca-copy/ca.key")) {
             Files.copy(first.resolve(kept), second.resolve(kept));
         }
         arriveAt(second);
