@@ -1,5 +1,6 @@
 package dev.quorate.testing;
 
+import java.util.function.Consumer;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.EndOfInputException;
@@ -32,6 +33,7 @@ public final class FakeInvocation implements Invocation {
     private final List<String> notes = new ArrayList<>();
     private final Deque<String> typed = new ArrayDeque<>();
     private boolean interactive;
+private boolean brief;
     private boolean dryRun;
     private boolean silent;
     private boolean assumeYes;
@@ -59,6 +61,15 @@ public final class FakeInvocation implements Invocation {
         interactive = true;
         return this;
     }
+
+/** Notes go to a terminal too. */
+public FakeInvocation withBriefNotes() { brief = true; return atTerminal(); }
+
+@Override
+public boolean brief() { return brief; }
+
+@Override
+public Optional<Consumer<String>> statusRow() { return brief ? Optional.of(_ -> {}) : Optional.empty(); }
 
     /** What standard input holds. */
     public FakeInvocation typing(String... lines) {

@@ -1,5 +1,8 @@
 package dev.quorate.change.operation;
 
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
+import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.change.runner.ApiOperationRunner;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.command.Invocation;
@@ -28,6 +31,12 @@ public interface ApiOperation {
 
     /** What the operator must confirm. Called only if the dry run found something to do. */
     Risk risk(PlanReport preview);
+
+/** What a terminal shows in place of the {@link #risk}, with every loss of it. */
+default PlanSummary summary(PlanReport preview) { return PlanSummary.STEPS.with(Topic.EFFECT, risk(preview).consequence()); }
+
+/** Whether the command states the result itself, so that a terminal needs no line that says that the plan is done. */
+default boolean hasVerdict() { return false; }
 
     /** Tells the operator what to do while the plan runs. */
     default PlanListener listener(Invocation invocation) {

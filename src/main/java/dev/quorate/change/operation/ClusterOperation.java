@@ -1,5 +1,8 @@
 package dev.quorate.change.operation;
 
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
+import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.runner.OperationRunner;
@@ -45,6 +48,15 @@ public interface ClusterOperation {
      * @throws OperatorException if the dry run shows that the operation must not run
      */
     Risk risk(PlanReport preview);
+
+/** What a terminal shows in place of the {@link #risk}, with every loss of it. The words of the risk are fixed by the plan's hash; these are not. */
+default PlanSummary summary(KnownCluster cluster, PlanReport preview) {
+Risk risk = risk(preview);
+return risk.equals(Risk.Disruption.AS_SHOWN) ? PlanSummary.STEPS : PlanSummary.STEPS.with(Topic.EFFECT, risk.consequence());
+}
+
+/** Whether the command states the result itself, so that a terminal needs no line that says that the plan is done. */
+default boolean hasVerdict() { return false; }
 
     /**
      * Whether to show the operator the plan and ask for confirmation. If not, the operation runs at once and only its

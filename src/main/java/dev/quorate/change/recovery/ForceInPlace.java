@@ -1,5 +1,9 @@
 package dev.quorate.change.recovery;
 
+import dev.quorate.kernel.output.ProperName;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
+import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -110,17 +114,25 @@ public record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery rec
     }
 
     @Override
-    public Risk risk(PlanReport preview) {
-        String kept = preview.outcomes().stream()
+public PlanSummary summary(KnownCluster known, PlanReport preview) {
+return PlanSummary.of("continue %s with the data of %s".formatted(known.name(), ProperName.of(survivor.name())), Listed.NONE)
+.with(Topic.CHANGES, "%s becomes the only member; the others then rejoin, and their old data is moved aside".formatted(ProperName.of(survivor.name())))
+.with(Topic.LOSES, Loss.of(Loss.Kind.OTHER_MEMBERS).text(survivor.name())).with(Topic.KEEPS, kept(preview)).with(Topic.CLIENTS, recovery.apiServersMeanwhile());
+}
+
+private static String kept(PlanReport preview) { return preview.outcomes().stream()
                 .filter(outcome -> outcome.step() instanceof CheckInPlace)
                 .map(outcome -> outcome.before() instanceof StepState.Done done ? done.found() : "")
                 .collect(Collectors.joining());
-        return new Risk.Loss(
+        }
+
+@Override
+public Risk risk(PlanReport preview) {
+return new Risk.Loss(
                 "%s becomes the only member: %s; %s. The other members then rejoin, and their old data is moved aside"
                         .formatted(
                                 survivor.name(),
-                                kept,
-                                Loss.of(Loss.Kind.OTHER_MEMBERS).text(survivor.name())),
+                                kept(preview), Loss.of(Loss.Kind.OTHER_MEMBERS).text(survivor.name())),
                 cluster.name());
     }
 

@@ -1,5 +1,10 @@
 package dev.quorate.change.recovery;
 
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.output.ProperName;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
+import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.backup.salvage.BaseSnapshots;
@@ -217,6 +222,37 @@ public final class ForceNewCluster implements RecoveryOperation {
     }
 
     @Override
+public PlanSummary summary(KnownCluster known, PlanReport preview) {
+if (survivors.filter(left -> !left.found().isEmpty()).isEmpty()) { return RecoveryOperation.super.summary(known, preview); }
+Survivors left = survivors.orElseThrow();
+Survivor best = left.found().getFirst();
+return recovery.summary(PlanSummary.of("rebuild %s from %s".formatted(cluster, ProperName.of(best.member())), Listed.SETUP)
+.with(Topic.LOSES, keepsWholeLog(preview) ? List.of("no write that is in the write-ahead log") : lostWrites(left))
+.with(Topic.LOSES, left.unused())
+.with(Topic.KEEPS, best.kept())
+.with(Topic.WARNING, best.doubt().stream().toList()), known.spec());
+}
+
+private List<String> lostWrites(Survivors left) {
+Survivor best = left.found().getFirst();
+List<String> lost = new ArrayList<>();
+if (!best.data().startable()) { lost.add(recovery.loss(Loss.Kind.DAMAGED_FILES, best.member())); }
+if (!wasAlone(left)) {
+lost.add(lost.isEmpty() ? recovery.loss(from.isPresent() ? Loss.Kind.MAJORITY_WRITES : Loss.Kind.OTHER_MEMBERS, best.member()) : Loss.of(Loss.Kind.OTHER_MEMBERS).text(best.member()));
+}
+return lost.isEmpty() ? List.of(recovery.loss(Loss.Kind.LATER_WRITES, best.member())) : lost;
+}
+
+private boolean wasAlone(Survivors left) { return left.voters() == 1 && membership.joined() == 1; }
+
+/** Whether all of the only member's log is used, and neither its database nor a record shows a later write. */
+private boolean keepsWholeLog(PlanReport report) {
+return survivors.filter(this::wasAlone).filter(left -> left.unused().isEmpty()).flatMap(left -> left.ranking().best())
+.filter(best -> best.hasWholeLog() && recovery.knowsNothingAfter(best.data().highestRevision())).isPresent()
+&& report.outcomes().stream().flatMap(outcome -> outcome.changes().stream()).noneMatch(Change.LosingChange.class::isInstance);
+}
+
+@Override
     public Risk risk(PlanReport preview) {
         return new Risk.Loss(
                 "%s; the old data is moved aside on each host"
@@ -256,7 +292,7 @@ public final class ForceNewCluster implements RecoveryOperation {
 
     @Override
     public void done(Invocation invocation, KnownCluster known, PlanReport report) {
-        recovery.end(invocation, known, data.orElseThrow().saved());
+        recovery.end(invocation, known, data.orElseThrow().saved(), !keepsWholeLog(report));
         survivors.flatMap(Survivors::salvaged).ifPresent(loss -> invocation.note("warning: " + loss.headline()));
     }
 }

@@ -1,5 +1,8 @@
 package dev.quorate.change.recovery;
 
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
+import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.membership.RemovalStages;
 import dev.quorate.change.operation.ClusterOperation;
@@ -104,6 +107,14 @@ public record RebuildMember(ReplaceMember replacement, ApiServers apiServers, Ow
     }
 
     @Override
+public PlanSummary summary(KnownCluster known, PlanReport preview) {
+return replacement.summary(known, preview);
+}
+
+@Override
+public boolean hasVerdict() { return true; }
+
+@Override
     public Risk risk(PlanReport preview) {
         return replacement.risk(preview);
     }

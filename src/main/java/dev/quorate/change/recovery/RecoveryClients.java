@@ -1,5 +1,6 @@
 package dev.quorate.change.recovery;
 
+import dev.quorate.change.recovery.clients.ClientWarnings;
 import dev.quorate.backup.snapshot.RestoreInput;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.change.operation.OperationContext;
@@ -122,6 +123,9 @@ final class RecoveryClients {
         }
 
         @Override
+public List<String> details() { return ClientWarnings.precautions(); }
+
+@Override
         public StepState inspect() throws InterruptedException {
             if (warnings == null) {
                 warnings = finder.run();

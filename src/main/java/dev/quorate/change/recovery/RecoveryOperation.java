@@ -50,6 +50,9 @@ interface RecoveryOperation extends ClusterOperation {
     }
 
     @Override
+default boolean hasVerdict() { return true; }
+
+@Override
     default boolean savesFile() {
         return true;
     }

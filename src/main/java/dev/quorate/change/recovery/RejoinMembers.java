@@ -1,5 +1,6 @@
 package dev.quorate.change.recovery;
 
+import java.util.stream.Stream;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.membership.FenceMember;
@@ -124,9 +125,7 @@ public record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) 
         cluster.recordApplied();
         invocation.note("%s, with the data of %s; writes that only the others had are lost"
                 .formatted(recovery.servesAgain(cluster), survivor.name()));
-        recovery.aboutKubernetes(recovery.clients().inPlace()).forEach(invocation::note);
-        recovery.noteExcluded(invocation, cluster);
-        recovery.clients().afterInPlace().forEach(invocation::note);
+        Recovery.tellWhatIsLeft(invocation, Stream.of(recovery.aboutKubernetes(recovery.clients().inPlace()), recovery.aboutExcluded(cluster), recovery.clients().afterInPlace()).flatMap(List::stream).toList());
         RecoveryRecord.delete(cluster.clusterDirectory());
         RecoveryRecord.delete(journal(cluster.clusterDirectory(), survivor));
     }

@@ -57,7 +57,11 @@ record Survivors(DataRanking<Survivor> ranking, int voters, Optional<SalvageRepo
 
     /** What is wrong with the data that is used, and why that of other members is not. */
     List<String> losses() {
-        Optional<String> used = ranking.best().flatMap(Survivor::doubt);
+        return Stream.concat(ranking.best().flatMap(Survivor::doubt).stream(), unused().stream()).toList();
+}
+
+/** The data that a salvage could not save, and that of members which cannot be used. */
+List<String> unused() {
         Optional<UsablePart> part = ranking.best().flatMap(best -> best.data().part());
         Stream<String> unused = ranking.excluded().stream()
                 .filter(each -> part.filter(
@@ -67,7 +71,7 @@ record Survivors(DataRanking<Survivor> ranking, int voters, Optional<SalvageRepo
                         .formatted(each.copy().member(), each.copy().data().lastIndex(), each.text()));
         Stream<String> inexact =
                 salvaged.stream().flatMap(loss -> Stream.concat(Stream.of(loss.headline()), loss.summary().stream()));
-        return Stream.of(used.stream(), inexact, unused).flatMap(lines -> lines).toList();
+        return Stream.concat(inexact, unused).toList();
     }
 
     /**

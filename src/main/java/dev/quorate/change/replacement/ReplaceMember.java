@@ -1,5 +1,9 @@
 package dev.quorate.change.replacement;
 
+import dev.quorate.kernel.output.ProperName;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
+import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.adoption.CheckCertificates;
 import dev.quorate.change.identity.CheckHostIdentity;
 import dev.quorate.change.membership.FenceMember;
@@ -343,6 +347,17 @@ public record ReplaceMember(
     }
 
     @Override
+public PlanSummary summary(KnownCluster known, PlanReport preview) {
+String shown = ProperName.of(member.name());
+return PlanSummary.of("rebuild %s from the other members".formatted(shown), Listed.SETUP)
+.with(Topic.CHANGES, old.address().equals(member.address()) ? List.of() : List.of("the address of %s: %s -> %s".formatted(shown, old.address(), member.address())))
+.with(Topic.LOSES, "any writes that only %s has".formatted(shown));
+}
+
+@Override
+public boolean hasVerdict() { return true; }
+
+@Override
     public Risk risk(PlanReport preview) {
         return new Risk.Loss(
                 "%s. Writes that only %s has will be lost".formatted(described(), member.name()), member.name());
@@ -357,7 +372,11 @@ public record ReplaceMember(
 
     @Override
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
-        invocation.note("%s has rejoined the cluster%s. No data was lost from the other members."
+        if (invocation.brief()) {
+if (!invocation.inner()) { invocation.note("%s has rejoined %s%s.".formatted(ProperName.of(member.name()), cluster.name(), PromoteMember.hasCompared(report) ? " with a complete copy of the data" : "")); }
+return;
+}
+invocation.note("%s has rejoined the cluster%s. No data was lost from the other members."
                 .formatted(
                         member.name(),
                         PromoteMember.hasCompared(report) ? " with a complete copy of the cluster's data" : ""));

@@ -90,7 +90,7 @@ public record SwitchMember(
         }
         StepState state = restart.inspect();
         if (wayBack.isEmpty() && !changes.isEmpty()) {
-            changes.add(Change.of("Quorate cannot undo this if the member does not start"));
+            changes.add(new Change.IrreversibleChange("Quorate cannot undo this if the member does not start"));
         }
         if (open && state instanceof StepState.Done) {
             return StepState.needed("the member does not have its new files yet", changes);

@@ -1,5 +1,7 @@
 package dev.quorate.change.runner;
 
+import java.util.List;
+import dev.quorate.change.view.PlanHeading;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.concurrent.ParallelWork;
@@ -88,12 +90,12 @@ public final class ApiOperationRunner {
             RunningCluster cluster = new RunningCluster(session.shownName(), clients, settings, tools.polling());
             ClusterState state = cluster.probe();
             Supplier<Plan> plan = () -> Plan.ofCommand(operation.name(), operation.plan(cluster, state));
-            PlanConfirmation agreement = new PlanConfirmation(
-                    invocation, OwnNames.NONE, Long.toHexString(state.clusterId()), operation::risk, _ -> true);
+            var display = new PlanDisplay(invocation, PlanHeading.of(operation.name(), session.shownName(), state), operation::summary, List::of);
+PlanConfirmation agreement = new PlanConfirmation(display, OwnNames.NONE, Long.toHexString(state.clusterId()), operation::risk, _ -> true);
             if (invocation.dryRun()) {
                 PlanReport report = preview(plan.get());
                 invocation.dryRunFound(agreement.result(report, false));
-                invocation.print(agreement.view(report));
+                agreement.print(agreement.view(report));
                 report.requireClearAsShown();
                 return report;
             }
@@ -107,7 +109,7 @@ public final class ApiOperationRunner {
                     clusterDirectory(session.cluster(), state),
                     operation.name(),
                     tools.clock(),
-                    () -> runAlone(agreement, plan, lock, operation.listener(invocation)));
+                    () -> runAlone(agreement, plan, lock, operation));
         }
     }
 
@@ -133,33 +135,35 @@ public final class ApiOperationRunner {
         }
     }
 
-    private PlanReport runAlone(
-            PlanConfirmation agreement, Supplier<Plan> plan, Optional<LockRequest> lock, PlanListener own) {
-        Invocation invocation = agreement.invocation();
+    private PlanReport runAlone(PlanConfirmation agreement, Supplier<Plan> plan, Optional<LockRequest> lock, ApiOperation operation) {
+Invocation invocation = agreement.invocation();
+try (var progress = new ProgressLine(invocation, tools.working(), operation.hasVerdict())) {
         if (agreement.isNeeded()) {
-            PlanReport agreed = agreement.on(() -> preview(plan.get()));
+            PlanReport agreed = agreement.on(() -> preview(plan.get()), progress);
             if (agreed.settled()) {
                 tellWhy(invocation, agreed);
                 return agreed;
             }
-        }
-        if (lock.isEmpty()) {
-            return change(invocation, plan.get(), StepGate.OPEN, own);
+        } else { agreement.display().announce(); }
+return lockAndChange(plan, lock, progress.and(operation.listener(invocation)));
+}}
+
+private PlanReport lockAndChange(Supplier<Plan> plan, Optional<LockRequest> lock, PlanListener own) {
+if (lock.isEmpty()) {
+            return change(plan.get(), StepGate.OPEN, own);
         }
         ClusterSpec spec = lock.get().cluster().spec();
         try (Hosts open = hosts.open(spec);
                 ChangeLock held = new ChangeLock(spec.name())) {
             lock.get().take(held, open::of, _ -> true);
-            return change(invocation, plan.get(), held, own);
+            return change(plan.get(), held, own);
         }
     }
 
-    private PlanReport change(Invocation invocation, Plan plan, StepGate gate, PlanListener own) {
-        try (ProgressLine progress = new ProgressLine(invocation, tools.working())) {
-            PlanListener listener =
-                    auditor.plan(sessions.current().shownName()).and(progress).and(own);
+    private PlanReport change( Plan plan, StepGate gate, PlanListener own) {
+        PlanListener listener =
+                    auditor.plan(sessions.current().shownName()).and(own);
             return runner().run(plan, listener, PlanQuestions.NONE, gate);
-        }
     }
 
     private static void tellWhy(Invocation invocation, PlanReport settled) {

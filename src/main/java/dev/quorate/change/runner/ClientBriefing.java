@@ -1,5 +1,6 @@
 package dev.quorate.change.runner;
 
+import java.util.ArrayList;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.change.clients.ClientStages;
 import dev.quorate.change.journal.RollingFlags;
@@ -60,29 +61,22 @@ final class ClientBriefing {
         return !operation.stopsForClients() && change.endsOldAccess();
     }
 
-    /** Shows the notices below a dry run, if that has found something to do. */
-    void showWith(PlanReport found) {
-        if (found.wouldChange()) {
-            show();
-        }
-    }
-
-    /** Shows the notices, unless they have been shown. */
-    void show() {
-        if (!shown.isEmpty() || changes.isEmpty()) {
-            return;
+/** The notices, which the caller must show. Later calls return none. */
+List<String> take() {
+if (!shown.isEmpty() || changes.isEmpty()) { return List.of();
         }
         ApplicationSurvey applications = ClientStages.applications(cluster);
         shown = changes.stream()
                 .map(change -> new ClientNotice(change, applications))
                 .toList();
-        shown.stream().flatMap(notice -> notice.lines().stream()).distinct().forEach(invocation::note);
+        List<String> lines = new ArrayList<>();
+shown.stream().flatMap(notice -> notice.lines().stream()).distinct().forEach(lines::add);
         if (changes.stream().anyMatch(ClientChange::mayRefuseClients)) {
-            UnloggedRefusals.warnings(OperationContext.nodes(cluster.current())).forEach(invocation::note);
+            UnloggedRefusals.warnings(OperationContext.nodes(cluster.current())).forEach(lines::add);
         }
         if (changes.stream().anyMatch(this::isLastStop)) {
-            connections().lines().forEach(invocation::note);
-        }
+            lines.addAll(connections().lines()); }
+return lines;
     }
 
     private ClientSurvey connections() {
@@ -98,7 +92,7 @@ final class ClientBriefing {
 
     /** Called when the plan is agreed, by whatever means. */
     void beforeChange() {
-        show();
+        take().forEach(invocation::note);
         Optional<ClientNotice> last =
                 shown.stream().filter(notice -> isLastStop(notice.change())).findFirst();
         if (last.isPresent() && OperatorQuestions.isUnattended(invocation)) {

@@ -84,7 +84,7 @@ final class OperationRun implements AutoCloseable {
             PlanConfirmation.requireApprovable(request.invocation().command());
         }
         operator.showLocation();
-        cluster.draft().notes().forEach(request.invocation()::note);
+        operator.showEdits();
         unfinished.mention(request.invocation());
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.change.view.PlanHeading;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.change.view.PlanView;
@@ -40,29 +41,31 @@ final class OperatorDialogue implements AutoCloseable {
     }
 
     void showLocation() {
-        MemberRuntime.of(cluster.spec()).site().location(cluster.spec()).ifPresent(invocation::note);
-    }
+if (!hasHeading()) { MemberRuntime.of(cluster.spec()).site().location(cluster.spec()).ifPresent(invocation::note); }
+}
+
+void showEdits() { (hasHeading() ? cluster.draft().notesOnIgnored() : cluster.draft().notes()).forEach(invocation::note); }
+
+/** The heading of a plan has the location and the edits. */
+private boolean hasHeading() { return PlanDisplay.hasHeading(invocation) && (asks() || invocation.dryRun()); }
 
     /** @throws OperatorException if a host could not be inspected or a step is refused */
     void showDryRun(PlanReport found, List<DryRunResult.SideEffect> effects) {
-        PlanConfirmation agreement = confirmation();
-        invocation.dryRunFound(agreement.result(found, operation.isRecovery()).with(effects));
+        PlanConfirmation agreement = confirmation(briefing()); invocation.dryRunFound(agreement.result(found, operation.isRecovery()).with(effects));
         if (invocation.command().flags().contains(PlanHash.APPROVE)) {
-            invocation.print(operation.isRecovery() ? agreement.viewWithLoss(found) : agreement.view(found));
+            agreement.print(operation.isRecovery() ? agreement.viewWithLoss(found) : agreement.view(found));
         } else {
-            invocation.print(PlanView.of(found, cluster.spec(), detail()));
-        }
-        briefing().showWith(found);
+            agreement.print(PlanView.of(found, cluster.spec(), detail())); }
         HostSurvey.requireClear(invocation, cluster, found);
     }
 
     /** See {@link OperationPreview#show}. */
     void showPlan(PlanReport found, boolean whole) {
-        Optional<PlanHash> hash = confirmation().hash(found);
-        invocation.print(PlanView.of(found, cluster.spec(), whole ? PlanDetail.FULL : detail())
+        PlanConfirmation agreement = confirmation(briefing());
+Optional<PlanHash> hash = agreement.hash(found);
+boolean summarized = agreement.print(PlanView.of(found, cluster.spec(), whole ? PlanDetail.FULL : detail())
                 .with(hash));
-        briefing().showWith(found);
-        hash.ifPresent(_ -> invocation.note("Pass --approve to the command '" + operation.name() + "'."));
+        if (hash.isPresent() && !summarized) { invocation.note("Pass --approve to the command '" + operation.name() + "'."); }
         HostSurvey.requireClear(invocation, cluster, found);
     }
 
@@ -72,19 +75,19 @@ final class OperatorDialogue implements AutoCloseable {
      * @throws OperatorException if the operator does not agree, or an obstacle prevents the operation
      */
     Optional<PlanReport> confirm(Supplier<PlanReport> preview) {
-        if (!asks()) {
-            return Optional.empty();
-        }
-        progress = Optional.of(new ProgressLine(invocation, access.tools().working()));
-        PlanConfirmation agreement = confirmation();
-        ClientBriefing clients = briefing();
+        if (asks() || (operation.isAgreed() && request.talksToOperator() && invocation.brief())) {
+progress = Optional.of(new ProgressLine(invocation, access.tools().working(), operation.hasVerdict()));
+}
+if (!asks()) { return Optional.empty(); }
+ClientBriefing clients = briefing();
+PlanConfirmation agreement = confirmation(clients);
         if (agreement.isNeeded()) {
-            PlanReport agreed = agreement.on(preview, clients::show);
+            PlanReport agreed = agreement.on(preview, progress.orElseThrow());
             if (agreed.settled()) {
                 return Optional.of(agreed);
             }
-        }
-        clients.beforeChange();
+        } else { agreement.display().announce(); }
+clients.beforeChange();
         return Optional.empty();
     }
 
@@ -111,8 +114,9 @@ final class OperatorDialogue implements AutoCloseable {
         progress.ifPresent(ProgressLine::close);
     }
 
-    private PlanConfirmation confirmation() {
-        return PlanConfirmation.of(invocation, cluster, operation);
+    private PlanConfirmation confirmation(ClientBriefing clients) {
+var display = new PlanDisplay(invocation, PlanHeading.of(operation.name(), cluster), found -> operation.summary(cluster, found), clients::take);
+return PlanConfirmation.of(display, cluster, operation);
     }
 
     private ClientBriefing briefing() {

@@ -1,5 +1,6 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.change.view.ProgressLine;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -30,16 +31,13 @@ import java.util.function.Supplier;
  * @param risk returns what the operator must confirm, given the dry run
  * @param stops whether an obstacle prevents the whole operation
  */
-record PlanConfirmation(
-        Invocation invocation,
+record PlanConfirmation(PlanDisplay display,
         OwnNames names,
         String subject,
         Function<PlanReport, Risk> risk,
         Predicate<StepOutcome> stops) {
 
-    static PlanConfirmation of(Invocation invocation, KnownCluster cluster, ClusterOperation operation) {
-        return new PlanConfirmation(
-                invocation,
+    static PlanConfirmation of(PlanDisplay display, KnownCluster cluster, ClusterOperation operation) { return new PlanConfirmation(display,
                 OwnNames.of(cluster.spec()),
                 cluster.document().text() + "\0" + operation.inputs(),
                 operation::risk,
@@ -53,9 +51,14 @@ record PlanConfirmation(
         }
     }
 
-    /** Whether the plan must be inspected before it runs: {@code --yes} does not override {@code --approve}. */
+    Invocation invocation() { return display.invocation(); }
+
+/** See {@link PlanDisplay#print}. */
+boolean print(PlanView plan) { return display.print(plan, canRun(plan.report())); }
+
+/** Whether the plan must be inspected before it runs: {@code --yes} does not override {@code --approve}. */
     boolean isNeeded() {
-        return !invocation.assumeYes() || invocation.given(PlanHash.APPROVE);
+        return !invocation().assumeYes() || invocation().given(PlanHash.APPROVE);
     }
 
     /** The view of a dry run, with its hash if it can run. */
@@ -71,10 +74,10 @@ record PlanConfirmation(
     }
 
     private PlanView steps(PlanReport found) {
-        if (invocation.full()) {
+        if (invocation().full()) {
             return new PlanView(found, OwnNames.NONE, PlanDetail.FULL);
         }
-        return new PlanView(found, names, PlanDetail.NORMAL.orDebug(invocation.debug()));
+        return new PlanView(found, names, PlanDetail.NORMAL.orDebug(invocation().debug()));
     }
 
     /** @param endsRecord whether the operation has an effect even if none of its steps changes anything */
@@ -97,42 +100,33 @@ record PlanConfirmation(
      *
      * @throws OperatorException if the operator does not agree, or an obstacle prevents the operation
      */
-    PlanReport on(Supplier<PlanReport> dryRun) {
-        return on(dryRun, () -> {});
-    }
-
-    /** @param beforeQuestion shows what the operator must know besides the plan */
-    PlanReport on(Supplier<PlanReport> dryRun, Runnable beforeQuestion) {
-        return invocation
+    PlanReport on(Supplier<PlanReport> dryRun, ProgressLine progress) {
+        
+        return invocation()
                 .get(PlanHash.APPROVE)
                 .map(approved -> by(approved, view(dryRun.get())))
-                .orElseGet(() -> byAsking(dryRun, beforeQuestion));
+                .orElseGet(() -> byAsking(dryRun, progress));
     }
 
     /**
      * Repeats the dry run and the question until nothing is found that was not shown before: a host may change while
      * the operator is reading.
      */
-    private PlanReport byAsking(Supplier<PlanReport> dryRun, Runnable beforeQuestion) {
+    private PlanReport byAsking(Supplier<PlanReport> dryRun, ProgressLine progress) {
         PlanReport shown = PlanReport.NOTHING;
         PlanReport found = dryRun.get();
-        while (!found.settled() && !found.isPartOf(shown)) {
+        if (found.settled()) { display.announce(); }
+while (!found.settled() && !found.isPartOf(shown)) {
             if (shown.open()) {
-                invocation.note("The plan has changed since it was shown. This is the new plan:");
-            }
-            if (!shown.open() && invocation.interactive() && canRun(found)) {
-                invocation.note("Quorate will do the following:");
+                invocation().note("The plan has changed since it was shown. This is the new plan:");
             }
             PlanView steps = steps(found);
             if (!canRun(found)) {
-                invocation.preview(steps);
-                found.requireClearAsShown();
+                display.showObstacles(steps); found.requireClearAsShown();
             }
-            Risk toConfirm = risk.apply(found);
-            invocation.preview(ShortPlan.toConfirm(steps, toConfirm, invocation));
-            beforeQuestion.run();
-            new Confirmation(invocation).offering(() -> invocation.preview(steps), toConfirm);
-            shown = found;
+            display.confirm(steps, risk.apply(found));
+            progress.follows(found);
+shown = found;
             found = dryRun.get();
         }
         return found;
@@ -145,10 +139,11 @@ record PlanConfirmation(
      * @throws OperatorException if it is another plan, or an obstacle prevents the operation
      */
     private PlanReport by(PlanHash approved, PlanView plan) {
-        if (plan.report().settled() || plan.hash().equals(Optional.of(approved))) {
+        display.announce();
+if (plan.report().settled() || plan.hash().equals(Optional.of(approved))) {
             return plan.report();
         }
-        invocation.preview(plan);
+        invocation().preview(plan);
         requireWay(plan.report());
         throw new OperatorException(new Failure(
                 "the plan above differs from the approved plan (" + approved.text() + "), so it was not run",

@@ -1,5 +1,8 @@
 package dev.quorate.change.up;
 
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
+import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.change.clients.ClientStages;
 import dev.quorate.change.membership.FenceMember;
 import dev.quorate.change.membership.JoinStages;
@@ -269,6 +272,11 @@ public record ClusterUp(List<NodeSpec> added, PlanOptions options, Ending ending
     }
 
     @Override
+public PlanSummary summary(KnownCluster known, PlanReport preview) {
+return NewClusterSummary.of(known, preview).orElseGet(() -> ClusterOperation.super.summary(known, preview));
+}
+
+@Override
     public Risk risk(PlanReport preview) {
         return asShown(preview);
     }

@@ -1,5 +1,8 @@
 package dev.quorate.change.up;
 
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
+import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
@@ -130,6 +133,11 @@ public record StartStoppedMembers(ClusterUp.Ending ending) implements ClusterOpe
     }
 
     @Override
+public PlanSummary summary(KnownCluster known, PlanReport preview) {
+return PlanSummary.of("start the stopped members with the files that they have", Listed.ALL);
+}
+
+@Override
     public Risk risk(PlanReport preview) {
         return new Risk.Disruption("the stopped members will be started with the files that they have");
     }

@@ -98,10 +98,7 @@ record PlanRow(StepLabel label, State state, String why, String reason, List<Cha
                 && !StepDescription.of(step()).is(StepDescription.Option.CERTAIN);
     }
 
-    /** Keeps only what a summary shows, so that more rows can be grouped. */
-    PlanRow withoutDetails() {
-        return new PlanRow(label, isUncertain() ? State.LATER : State.NEEDED, "", List.of());
-    }
+    
 
     PlanRow with(List<Change> otherChanges) {
         return new PlanRow(label, state, why, reason, otherChanges);

@@ -103,7 +103,7 @@ public record PlanView(
         questions().forEach(out::words);
         warnings().forEach(warning -> out.words("warning: " + warning));
         if (!out.decodes() || open.isEmpty() || !report.obstacles().none()) {
-            out.words(summary(open.size()));
+            out.words(summary());
         }
         loss.ifPresent(statement -> out.words("If the plan runs, " + statement + "."));
         hash.ifPresent(known -> out.words("To run exactly this plan, use --approve " + known.text()));
@@ -165,7 +165,7 @@ public record PlanView(
     }
 
     /** What precedes a step in a numbered list of {@code count} steps. */
-    static String number(int index, int count) {
+    private static String number(int index, int count) {
         String number = Integer.toString(index + 1);
         return " ".repeat(Integer.toString(count).length() - number.length()) + number + ". ";
     }
@@ -182,7 +182,7 @@ public record PlanView(
     }
 
     /** The lines of a file are shown as they are; a terminal wraps anything else between words. */
-    static void show(Change change, LineSink out) {
+    private static void show(Change change, LineSink out) {
         if (change instanceof Change.LineChange) {
             out.change("    " + change.text());
         } else {
@@ -191,16 +191,19 @@ public record PlanView(
     }
 
     private boolean isLongFile(AlikeRows alike) {
-        return detail != PlanDetail.FULL && isNewAndLong(alike);
+        return detail != PlanDetail.FULL && isNewAndLong(alike.first().changes());
     }
 
-    static boolean isNewAndLong(AlikeRows alike) {
-        List<Change> changes = alike.first().changes();
+    static boolean isNewAndLong(List<Change> changes) {
         return changes.size() > MAX_LINES
                 && changes.stream().allMatch(change -> change instanceof Change.LineChange line && line.added());
     }
 
-    private String summary(int steps) {
+    /** How many steps it lists. */
+public int stepCount() { return AlikeRows.of(shownRows(), names, PlanRow::shownReason).size(); }
+
+String summary() {
+int steps = stepCount();
         if (!report.obstacles().none()) {
             return "The plan cannot run completely until the problems above are fixed.";
         }

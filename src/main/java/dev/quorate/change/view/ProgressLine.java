@@ -43,8 +43,14 @@ public final class ProgressLine implements PlanListener, AutoCloseable {
     private boolean drawing;
     private Instant start = Instant.EPOCH;
 
-    public ProgressLine(Invocation invocation, Clock clock) {
-        this(invocation::note, invocation.statusRow(), PlanDetail.NORMAL.orDebug(invocation.debug()), clock);
+    private boolean brief;
+private boolean verdictFollows;
+private PlanReport shown = PlanReport.NOTHING;
+
+/** @param hasVerdict whether the command states the result itself */
+public ProgressLine(Invocation invocation, Clock clock, boolean hasVerdict) { this(invocation::note, invocation.statusRow(), PlanDetail.NORMAL.orDebug(invocation.debug()), clock);
+brief = invocation.brief();
+verdictFollows = brief && (hasVerdict || invocation.inner());
     }
 
     ProgressLine(Consumer<String> notes, Optional<Consumer<String>> row, PlanDetail detail, Clock clock) {
@@ -56,7 +62,10 @@ public final class ProgressLine implements PlanListener, AutoCloseable {
         this.redrawing = Daemons.every(REDRAW_EVERY, "progress line", this::redraw);
     }
 
-    synchronized void redraw() {
+    /** The operator has read {@code plan}, so a terminal does not repeat it. */
+public synchronized void follows(PlanReport plan) { shown = plan; }
+
+synchronized void redraw() {
         if (drawing) {
             row.ifPresent(terminal -> terminal.accept(lines.withPercentage(activity())));
         }
@@ -109,7 +118,8 @@ public final class ProgressLine implements PlanListener, AutoCloseable {
     public synchronized void stepFinished(StepOutcome outcome) {
         applying.remove(outcome.step());
         if (row.isPresent() && outcome.changed()) {
-            outcome.step().notes().forEach(note -> notes.accept(outcome.step().target() + ": " + note));
+            List<String> omitted = brief && shown.open() ? outcome.step().details() : List.of();
+outcome.step().notes().stream().filter(note -> !omitted.contains(note)).forEach(note -> notes.accept(outcome.step().target() + ": " + note));
         } else {
             lines.stepFinished(outcome);
         }
@@ -123,13 +133,17 @@ public final class ProgressLine implements PlanListener, AutoCloseable {
 
     @Override
     public void stageFinished(Stage stage, List<StepOutcome> outcomes, Duration took) {
-        lines.stageFinished(stage, outcomes, took);
-    }
+        lines.stageFinished(stage, brief ? outcomes.stream().map(this::withNewWarnings).toList() : outcomes, took); }
+
+private synchronized StepOutcome withNewWarnings(StepOutcome outcome) {
+return outcome.withoutWarnings(outcome.step().details()).withoutWarnings(shown.outcomes().stream()
+.filter(earlier -> earlier.step().target().equals(outcome.step().target())).flatMap(earlier -> earlier.warnings().stream()).toList());
+}
 
     @Override
     public void planFinished(PlanReport report, Duration took) {
         erase();
-        lines.planFinished(report, took);
+        if (verdictFollows && report.changes() > 0) { lines.reportSkipped(report); } else { lines.planFinished(report, took); }
     }
 
     @Override

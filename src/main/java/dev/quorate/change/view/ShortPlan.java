@@ -1,140 +1,124 @@
 package dev.quorate.change.view;
 
-import dev.quorate.kernel.command.Invocation;
-import dev.quorate.kernel.guard.Risk;
-import dev.quorate.kernel.output.Foldable;
-import dev.quorate.kernel.output.LineSink;
-import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.RawText;
-import dev.quorate.kernel.output.Surface;
-import dev.quorate.kernel.output.Table;
-import dev.quorate.kernel.output.Tree;
-import dev.quorate.kernel.output.View;
-import dev.quorate.kernel.output.ViewWriter;
-import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.PlanDetail;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.Report;
+import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepDescription;
-import java.io.ByteArrayOutputStream;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
+import dev.quorate.kernel.plan.Change;
 import java.util.stream.Stream;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
+import java.util.List;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
+import dev.quorate.kernel.plan.PlanSummary;
 
 /**
- * A plan in a few lines, for an operator who must confirm it on a small screen: what happens, the votes at the lowest point,
- * what is kept where, and the changed lines of files. Obstacles, questions and warnings are never left out.
+ * A plan as a terminal shows it: its target, the values that change, what is lost and kept, and what clients notice. The procedure is left to
+ * {@link PlanView}. Obstacles, losses, questions and warnings are never left out.
  */
-public final class ShortPlan implements Foldable {
+public record ShortPlan(PlanHeading heading, PlanView plan) {
 
-    private static final int COLUMNS = 80;
+private static final int MAX_VALUES = 8;
 
-    /** A plan of at most this many lines is shown whole. */
-    private static final int FEW_LINES = 10;
+/** For a plan that can run. */
+public Report report(PlanSummary summary, Invocation invocation) {
+PlanSummary all = summary.with(Topic.CHANGES, steps(summary.listed()))
+.with(Topic.LOSES, changes(Change.LosingChange.class).map(Change::text).toList())
+.with(Topic.KEEPS, kept())
+.with(Topic.CLIENTS, essential(true).stream().flatMap(outcome -> outcome.warnings().stream()).toList())
+.with(Topic.WARNING, warnings());
+Report report = heading.report(summary.goal(), invocation).rows("Edits", heading.edits());
+for (Topic topic : Topic.values()) {
+report.rows(topic.name().charAt(0) + topic.name().substring(1).toLowerCase(Locale.ROOT), all.about(topic));
+}
+return obstacles().append(report).rows("Steps", plan.questions());
+}
 
-    private static final int MIN_STEPS = 7;
+/** For a plan that has nothing to do, or cannot run. */
+public Report withoutSteps(Invocation invocation) {
+return heading.report("", invocation).rows("Warning", StepOutcome.warnings(essential(false))).append(obstacles()).fact(plan.summary());
+}
 
-    /** So many of the steps that do more than install a member are shown even if the screen scrolls. */
-    private static final int MIN_MAIN_STEPS = 13;
+private Report obstacles() {
+var text = new StringBuilder();
+plan.obstacles(bytes -> text.append(RawText.of(bytes)));
+return Report.of(text.toString());
+}
 
-    private static final int MAX_EDITED_LINES = 6;
+private List<PlanRow> open() { return plan.rows(PlanRow.State.NEEDED, PlanRow.State.LATER); }
 
-    private final PlanView plan;
-    private final List<PlanRow> open;
-    private final List<AlikeRows> steps;
-    private final Risk risk;
-    private final int maxSteps;
+private <C extends Change> Stream<C> changes(Class<C> kind) {
+return open().stream().flatMap(row -> row.changes().stream()).filter(kind::isInstance).map(kind::cast);
+}
 
-    private ShortPlan(PlanView plan, Risk risk, int maxSteps) {
-        this.plan = plan;
-        this.risk = risk;
-        this.maxSteps = maxSteps;
-        this.steps = AlikeRows.of(
-                plan.shownRows().stream().map(PlanRow::withoutDetails).toList(), OwnNames.NONE);
-        this.open = plan.rows(PlanRow.State.NEEDED, PlanRow.State.LATER);
-    }
+/** Each step that changes something, once for all members, with the values that it changes. */
+private List<String> steps(Listed listed) {
+List<PlanRow> rows = plan.shownRows().stream().filter(row -> isListed(row, listed)).toList();
+if (rows.isEmpty() && listed == Listed.ALL) { rows = plan.shownRows(); }
+List<String> lines = new ArrayList<>();
+for (AlikeRows alike : AlikeRows.of(rows.stream().map(row -> row.with(values(row))).toList(), plan.names(), PlanRow::shownReason)) {
+boolean uncertain = rows.stream().filter(row -> row.label().equals(alike.first().label())).allMatch(PlanRow::isUncertain);
+lines.add(action(alike) + (uncertain ? ", if necessary" : "") + details(alike.first()));
+}
+return lines;
+}
 
-    /** The short form of a long plan if {@code invocation} can ask at a terminal, otherwise the plan itself. */
-    public static View toConfirm(PlanView plan, Risk risk, Invocation invocation) {
-        boolean atTerminal = invocation.format() == OutputFormat.AUTO || invocation.redirectedAtPrompt();
-        return invocation.interactive() && atTerminal && !invocation.full() && height(plan) > FEW_LINES
-                ? new ShortPlan(plan, risk, Integer.MAX_VALUE)
-                : plan;
-    }
+private boolean isListed(PlanRow row, Listed listed) {
+StepDescription step = StepDescription.of(row.step());
+return switch (listed) {
+case ALL -> !step.is(StepDescription.Option.PROOF) && plan.report().outcomes().stream().anyMatch(outcome -> outcome.step().label().equals(row.label()) && outcome.step().changes());
+case SETUP -> step.is(StepDescription.Option.SETUP) && !row.isUncertain();
+case NONE -> false;
+};
+}
 
-    private static long height(PlanView plan) {
-        var text = new ByteArrayOutputStream();
-        new ViewWriter(text, Surface.terminal(COLUMNS)).write(plan, OutputFormat.SIMPLE);
-        return RawText.of(text.toByteArray()).lines().count();
-    }
+private String action(AlikeRows alike) {
+return StepDescription.of(alike.first().step()).action(alike.targets().size() == 1 ? Set.of(alike.first().label().shownTarget()) : named(alike.targets()));
+}
 
-    @Override
-    public Tree tree() {
-        return plan.tree();
-    }
+private Set<String> named(Set<String> targets) {
+return targets.size() > 2 && targets.equals(plan.names().members().keySet()) ? Set.of("all %d members".formatted(targets.size())) : targets;
+}
 
-    @Override
-    public Table table() {
-        return plan.table();
-    }
+/** The lines that change in files, without comments, and without files that are new and long. */
+private static List<Change> values(PlanRow row) {
+if (PlanView.isNewAndLong(row.changes())) { return List.of(); }
+return row.changes().stream().filter(change -> change instanceof Change.LineChange line && !line.line().isBlank() && !line.line().strip().startsWith("#")).toList();
+}
 
-    @Override
-    public void fields(LineSink out) {
-        plan.fields(out);
-    }
+/** The values say more than the reason, which only names their file. */
+private static String details(PlanRow row) {
+List<Change> values = row.changes();
+if (values.isEmpty()) { return row.shownReason().isEmpty() ? "" : " (" + row.shownReason() + ")"; }
+var text = new StringBuilder(":");
+values.stream().limit(MAX_VALUES).forEach(value -> text.append("\n  ").append(value.text()));
+return values.size() > MAX_VALUES ? text + "\n  ... (%d lines in all)".formatted(values.size()) : text.toString();
+}
 
-    @Override
-    public void lines(LineSink out) {
-        plan.obstacles(out);
-        steps().forEach(out::words);
-        votes().ifPresent(out::words);
-        kept().forEach(out::words);
-        edits(out);
-        warningsAmongChanges().forEach(out::words);
-        plan.questions().forEach(out::words);
-        plan.warnings().forEach(warning -> out.words("warning: " + warning));
-        String count = maxSteps < steps.size() ? "%d of %d steps are shown. ".formatted(maxSteps, steps.size()) : "";
-        out.words(count + "Type ? to see the details of each step.");
-    }
+private List<String> warnings() {
+return Stream.of(votes().stream(), changes(Change.IrreversibleChange.class).map(Change::text), changes(Change.WarningChange.class).map(Change.WarningChange::warning), StepOutcome.warnings(essential(false)).stream()).flatMap(lines -> lines).toList();
+}
 
-    /** Omits one more step each time. */
-    @Override
-    public Stream<View> shorter() {
-        long main = steps.stream().filter(step -> !installs(step)).count();
-        return IntStream.rangeClosed(1, steps.size() - Math.clamp(main, MIN_STEPS, MIN_MAIN_STEPS))
-                .mapToObj(fewer -> new ShortPlan(plan, risk, steps.size() - fewer));
-    }
-
-    /** The risk and the question, and above the plan the command and the heading. */
-    @Override
-    public int rowsAfter(Surface surface) {
-        return surface.rowsOf(risk.consequence()) + 3;
-    }
-
-    /** A numbered list. Steps that only install a member are the first to be omitted, and then the last ones. */
-    private Stream<String> steps() {
-        return IntStream.range(0, steps.size())
-                .boxed()
-                .sorted(Comparator.comparing(index -> installs(steps.get(index))))
-                .limit(maxSteps)
-                .sorted()
-                .map(index ->
-                        PlanView.number(index, steps.size()) + steps.get(index).action(plan.detail()) + ".");
-    }
-
-    private static boolean installs(AlikeRows step) {
-        return !PlanDetail.BRIEF.shows(step.first().step());
-    }
+private List<StepOutcome> essential(boolean aboutClients) {
+return plan.report().outcomes().stream()
+.filter(outcome -> !outcome.warnings().isEmpty())
+.filter(outcome -> StepDescription.of(outcome.step().title()).is(StepDescription.Option.CLIENTS) == aboutClients)
+.map(outcome -> outcome.withoutWarnings(outcome.step().details())).toList();
+}
 
     /** How many failures the cluster can tolerate when it has the fewest votes. */
     private Optional<String> votes() {
         TreeMap<Integer, Set<String>> bySpareVotes = new TreeMap<>();
-        for (PlanRow row : open) {
+        for (PlanRow row : open()) {
             for (Change change : row.changes()) {
                 if (change instanceof Change.VotingChange votes) {
                     bySpareVotes
@@ -153,51 +137,23 @@ public final class ShortPlan implements Foldable {
                 : spare == 0
                         ? "another failure would stop the cluster"
                         : "the cluster can tolerate %d more %s".formatted(spare, spare == 1 ? "failure" : "failures");
-        return "While %s is out of service, %s."
+        return "while %s is out of service, %s"
                 .formatted(members.size() == 1 ? StepDescription.inSentence(members) : "a member", meaning);
     }
 
-    /** One entry for each place, with all the targets that have something there. */
-    private List<String> kept() {
-        Map<List<String>, Set<String>> places = new LinkedHashMap<>();
-        for (PlanRow row : open) {
-            for (Change change : row.changes()) {
-                if (change instanceof Change.KeepingChange kept) {
-                    places.computeIfAbsent(List.of(kept.what(), kept.where().toString()), _ -> new LinkedHashSet<>())
-                            .add(row.target());
-                }
-            }
-        }
-        return places.entrySet().stream()
-                .map(place -> "The %s of %s will be kept in %s"
-                        .formatted(
-                                place.getKey().getFirst(),
-                                StepDescription.inSentence(place.getValue()),
-                                place.getKey().getLast()))
-                .toList();
-    }
-
-    private Stream<String> warningsAmongChanges() {
-        return open.stream()
-                .flatMap(row -> row.changes().stream())
-                .filter(Change.WarningChange.class::isInstance)
-                .map(Change::text)
-                .distinct();
-    }
-
-    /** The lines that change in files, without files that are new and long. */
-    private void edits(LineSink out) {
-        List<Change> edited = AlikeRows.of(open, plan.names()).stream()
-                .filter(alike -> !PlanView.isNewAndLong(alike))
-                .flatMap(alike -> alike.first().changes().stream())
-                .filter(Change.LineChange.class::isInstance)
-                .distinct()
-                .toList();
-        if (edited.size() > MAX_EDITED_LINES) {
-            out.words("%d lines will change in files.".formatted(edited.size()));
-        } else if (!edited.isEmpty()) {
-            out.words("These lines will change in files:");
-            edited.forEach(change -> PlanView.show(change, out));
-        }
-    }
+/** One entry for each place, with all the targets that have something there. */
+private List<String> kept() {
+Map<List<String>, Map<String, String>> places = new LinkedHashMap<>();
+for (PlanRow row : open()) {
+for (Change change : row.changes()) {
+if (change instanceof Change.KeepingChange kept) {
+String path = heading.shown(kept.where());
+places.computeIfAbsent(List.of(kept.what(), plan.names().without(row.target(), path)), _ -> new LinkedHashMap<>()).put(row.target(), path);
+}}}
+List<String> lines = new ArrayList<>();
+places.forEach((place, paths) -> lines.add("%s%s: %s".formatted(place.getFirst(),
+paths.keySet().equals(Set.of(heading.name())) ? "" : " of " + StepDescription.inSentence(named(paths.keySet())),
+paths.size() == 1 ? paths.values().iterator().next() : place.getLast())));
+return lines;
+}
 }

@@ -141,13 +141,18 @@ public record ClusterDraft(KnownCluster cluster) {
         return edits.ofMembers().stream().filter(path -> !others.contains(path)).toList();
     }
 
-    /** What the operator is told before a plan. */
+    /** The old and the new value of each setting that is {@link #taken}. */
+public List<String> takenLines() {
+List<SettingPath> taken = taken();
+return taken.isEmpty() ? List.of() : edits().lines(taken).stream().map(Visible::line).toList();
+}
+
+/** What the operator is told before a plan. */
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
-        List<SettingPath> taken = taken();
-        if (!taken.isEmpty()) {
+        if (!taken().isEmpty()) {
             notes.add("this applies your edits of %s:".formatted(file()));
-            edits().lines(taken).forEach(line -> notes.add("  " + Visible.line(line)));
+            takenLines().forEach(line -> notes.add("  " + line));
         }
         notes.addAll(notesOnIgnored());
         return notes;

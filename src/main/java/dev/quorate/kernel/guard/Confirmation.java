@@ -1,5 +1,6 @@
 package dev.quorate.kernel.guard;
 
+import java.util.function.Supplier;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
@@ -21,7 +22,8 @@ import java.util.concurrent.TimeoutException;
  */
 public record Confirmation(Invocation invocation) {
 
-    private static final Duration TO_RELEASE_TERMINAL = Duration.ofMillis(500);
+    private static final String PLAN_REFUSED = "the plan was not run";
+private static final Duration TO_RELEASE_TERMINAL = Duration.ofMillis(500);
 
     /**
      * Returns when the operator agrees.
@@ -34,17 +36,20 @@ public record Confirmation(Invocation invocation) {
 
     /** @param refusal the message if the operator does not agree */
     public void of(Risk risk, String refusal) {
-        of(risk, refusal, Optional.empty());
+        of(risk, refusal, Optional.empty(), () -> stateAndAsk(risk));
     }
 
     /**
      * Asks about a plan, which may be one of several in a command. The answer {@code ?} runs {@code details} and asks again.
      */
     public void offering(Runnable details, Risk risk) {
-        of(risk, "the plan was not run", Optional.of(details));
-    }
+        of(risk, PLAN_REFUSED, Optional.of(details), () -> stateAndAsk(risk));
+}
 
-    private void of(Risk risk, String refusal, Optional<Runnable> details) {
+/** Like {@link #offering}, if the summary above the question has stated the risk. */
+public void belowSummary(Runnable details, Risk risk) { of(risk, PLAN_REFUSED, Optional.of(details), () -> ask(risk)); }
+
+    private void of(Risk risk, String refusal, Optional<Runnable> details, Supplier<String> question) {
         if (invocation.assumeYes()) {
             return;
         }
@@ -59,10 +64,10 @@ public record Confirmation(Invocation invocation) {
                     ExitCode.INVALID_INPUT,
                     Refusal.NOT_ASKED));
         }
-        String answer = answer(risk);
+        String answer = question.get();
         while (answer.equals("?") && details.isPresent()) {
             details.get().run();
-            answer = answer(risk);
+            answer = question.get();
         }
         if (!agrees(answer, risk)) {
             throw new OperatorException(
@@ -87,11 +92,15 @@ public record Confirmation(Invocation invocation) {
         }
     }
 
-    private String answer(Risk risk) {
+    private String stateAndAsk(Risk risk) {
         if (!risk.equals(Risk.Disruption.AS_SHOWN)) {
             invocation.note(risk.consequence());
         }
-        String question = switch (risk) {
+        return ask(risk);
+}
+
+private String ask(Risk risk) {
+String question = switch (risk) {
             case Risk.Disruption _ -> "Continue? (yes/no) ";
             case Risk.Loss loss -> "Type the name '" + loss.name() + "' to continue: ";
         };

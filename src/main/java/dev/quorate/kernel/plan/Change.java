@@ -91,7 +91,10 @@ public sealed interface Change {
     /** A loss that the step has found, which even the summary of a plan shows. */
     record LosingChange(String text) implements Change {}
 
-    /** A risk of the step, which even the summary of a plan shows. */
+    /** Says that the step cannot be taken back, which even the summary of a plan shows. */
+record IrreversibleChange(String text) implements Change {}
+
+/** A risk of the step, which even the summary of a plan shows. */
     record WarningChange(String warning) implements Change {
 
         @Override

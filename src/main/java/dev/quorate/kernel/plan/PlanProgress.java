@@ -137,7 +137,12 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
         } else {
             lines.accept(report.plan().name() + ": nothing was changed");
         }
-        if (!leftOut.isEmpty()) {
+        reportSkipped(report);
+}
+
+/** Names the targets that were left out, if any. */
+public void reportSkipped(PlanReport report) {
+if (!leftOut.isEmpty()) {
             lines.accept("%s: skipped %s".formatted(report.plan().name(), StepDescription.list(leftOut)));
         }
     }

@@ -31,7 +31,11 @@ public record StepDescription(Set<Option> options, String action, String failedA
         SETUP,
         /** The step is always needed after the steps before it, even if a dry run cannot inspect it yet. */
         CERTAIN,
-        /** The reason for the step is obvious. */
+        /** The step only confirms the result, so the summary of a plan omits it. */
+PROOF,
+/** The warnings of the step are about clients. */
+CLIENTS,
+/** The reason for the step is obvious. */
         NO_REASON
     }
 

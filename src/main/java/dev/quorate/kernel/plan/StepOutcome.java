@@ -1,5 +1,6 @@
 package dev.quorate.kernel.plan;
 
+import java.util.Collection;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Hint;
@@ -45,7 +46,21 @@ public record StepOutcome(
         return StepDescription.of(step.title()).cannot(List.of(step.target()));
     }
 
-    /** The warnings of {@code outcomes}, each once, after the targets that it concerns: {@code etcd1, etcd2: text}. */
+    /** What its first inspection has found to change. */
+public List<Change> changes() {
+return switch (before) { case StepState.Needed needed -> needed.changes(); case StepState.UnknownUntil later -> later.changes(); case StepState.Done _, StepState.Blocked _ -> List.of(); };
+}
+
+/** The warnings of its first inspection. */
+public List<String> warnings() { return before instanceof StepState.Done done ? done.warnings() : List.of(); }
+
+public StepOutcome withoutWarnings(Collection<String> omitted) {
+if (!(before instanceof StepState.Done done)) { return this; }
+List<String> left = done.warnings().stream().filter(warning -> !omitted.contains(warning)).toList();
+return new StepOutcome(step, new StepState.Done(done.found(), left, done.differs()), changed, failure, took);
+}
+
+/** The warnings of {@code outcomes}, each once, after the targets that it concerns: {@code etcd1, etcd2: text}. */
     public static List<String> warnings(List<StepOutcome> outcomes) {
         Map<String, Set<String>> targets = new LinkedHashMap<>();
         for (StepOutcome outcome : outcomes) {

@@ -1,5 +1,13 @@
 package dev.quorate.change.view;
 
+import java.time.Duration;
+import dev.quorate.change.kubernetes.ApiServers;
+import dev.quorate.change.recovery.clients.PresentState;
+import dev.quorate.change.recovery.clients.ClientWarnings;
+import java.util.Optional;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
+import dev.quorate.kernel.plan.PlanSummary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.kernel.command.CommandSpec;
@@ -47,13 +55,16 @@ class ShortPlanTest {
         }
 
         @Override
+public List<String> details() { return ClientWarnings.precautions(); }
+
+@Override
         public void apply() {
             throw new AssertionError("a preview only looks");
         }
     }
 
     @Test
-    void namesTheStepsTheLowestVotesAndWhatIsKept() {
+    void namesTheTargetTheChangedValuesTheLowestVotesAndWhatIsKept() {
         PlanView plan = plan(
                 3,
                 needed("save snapshot", "prod", new Change.KeepingChange("save /s.db", "snapshot", Path.of("/s.db"))),
@@ -67,72 +78,55 @@ class ShortPlanTest {
                         Change.added("a=2"),
                         new Change.WarningChange("slow")));
 
-        assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
-                .containsExactly(
-                        "1. Save a snapshot of prod.",
-                        "2. Restart etcd1.",
-                        "3. Remove etcd1 from the cluster.",
-                        "4. Write the service file on etcd1.",
-                        "5. Step 0 on etcd1, if necessary.",
-                        "6. Step 1 on etcd1, if necessary.",
-                        "7. Step 2 on etcd1, if necessary.",
-                        "While etcd1 is out of service, another failure would stop the cluster.",
-                        "The snapshot of prod will be kept in /s.db",
-                        "These lines will change in files:",
-                        "    - a=1",
-                        "    + a=2",
-                        "warning: slow",
-                        "Type ? to see the details of each step.");
-    }
+assertThat(shown(plan, PlanSummary.of("rebuild etcd1", Listed.SETUP).with(Topic.LOSES, "its writes"))).containsExactly(
+"Plan: rebuild etcd1 (member replace)",
+"  Cluster  prod, etcd 3.5.30, on 10.0.0.1",
+"  Changes  write the service file on etcd1:",
+"             - a=1",
+"             + a=2",
+"  Loses    its writes",
+"  Keeps    snapshot: /s.db",
+"  Warning  while etcd1 is out of service, another failure would stop the cluster",
+"           slow");
+}
 
-    @Test
-    void staysShortHoweverLongThePlanIs() {
-        assertThat(shown(plan(500), line(OutputFormat.AUTO).atTerminal()))
-                .hasSize(20)
-                .startsWith("  1. Step 0 on etcd1, if necessary.")
-                .allMatch(line -> line.length() < 80)
-                .endsWith("19 of 500 steps are shown. Type ? to see the details of each step.");
-    }
+@Test
+void neverOmitsALossAWarningOrAnObstacle() {
+PlanView plan = plan(500,
+new Found("check host", "etcd2", StepState.done("", List.of("its disk is slow"))),
+needed("read surviving data", "prod", new Change.LosingChange("3 later writes")),
+needed("restart member", "etcd1", new Change.VotingChange("restart", 1, 2, 2), new Change.IrreversibleChange("no way back")),
+new Found("start member", "etcd3", StepState.blocked("it has no data", "replace it")));
 
-    @Test
-    void omitsInstallationsFirstAndNothingOnAHighScreen() {
-        PlanView plan = plan(19, needed("write unit", "etcd1"));
-        var high = new ByteArrayOutputStream();
+assertThat(shown(plan, PlanSummary.of("", Listed.NONE))).hasSizeLessThan(10).contains(
+"cannot start etcd3: it has no data",
+"  Loses    3 later writes",
+"  Warning  while etcd1 is out of service, the cluster has NO QUORUM and cannot accept writes",
+"           no way back",
+"           etcd2: its disk is slow");
+}
 
-        new ViewWriter(high, Surface.terminal(() -> 80, () -> 200))
-                .write(ShortPlan.toConfirm(plan, RISK, line(OutputFormat.AUTO).atTerminal()), OutputFormat.AUTO);
+@Test
+void namesNoApplicationThatWasNotFound() {
+List<String> warnings = new ClientWarnings(Optional.empty(), Optional.empty(), PresentState.UNKNOWN, true).forNewCluster(new ApiServers());
+PlanView plan = plan(1, new Found("check applications", "prod", StepState.done("", warnings)));
 
-        assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
-                .startsWith(" 2. Step 0 on etcd1, if necessary.")
-                .contains("20. Step 18 on etcd1, if necessary.");
-        assertThat(high.toString(StandardCharsets.UTF_8)).contains(" 1. Write the service file", "20. Step 18");
-    }
+assertThat(shown(plan, PlanSummary.of("", Listed.NONE))).hasSize(3).last().asString().startsWith("  Clients  The keys could not be read");
+assertThat(written(plan, OutputFormat.SIMPLE)).contains("If Kubernetes", "If Patroni");
+}
 
-    @Test
-    void keepsWarningsAndSaysWhenTheQuorumIsLost() {
-        PlanView plan = plan(
-                20,
-                new Found("check host", "etcd2", StepState.done("", List.of("its disk is slow"))),
-                needed("restart member", "etcd1", new Change.VotingChange("restart", 1, 2, 2)));
+@Test
+void aTerminalGetsOnlyTheWarningsThatThePlanHasNotShown() {
+FakeInvocation terminal = line(OutputFormat.AUTO).withBriefNotes();
+Step later = new Found("check host", "etcd2", StepState.done("", List.of("slow", "full")));
 
-        assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
-                .contains(
-                        "While etcd1 is out of service, the cluster has NO QUORUM and cannot accept",
-                        "writes.",
-                        "warning: etcd2: its disk is slow");
-    }
+try (var progress = new ProgressLine(terminal, Clock.systemUTC(), true)) {
+progress.follows(plan(1, new Found("check host", "etcd2", StepState.done("", List.of("slow")))).report());
+progress.stageFinished(Stage.of(later), plan(0, later).report().outcomes(), Duration.ZERO);
+}
 
-    @Test
-    void aPlanOfFewLinesOrForAProgramIsShownWhole() {
-        PlanView few = plan(3);
-        PlanView many = plan(30);
-
-        assertThat(ShortPlan.toConfirm(few, RISK, line(OutputFormat.AUTO).atTerminal()))
-                .isSameAs(few);
-        assertThat(ShortPlan.toConfirm(many, RISK, line(OutputFormat.SIMPLE).atTerminal()))
-                .isSameAs(many);
-        assertThat(ShortPlan.toConfirm(many, RISK, line(OutputFormat.AUTO))).isSameAs(many);
-    }
+assertThat(terminal.notes()).containsExactly("warning: etcd2: full");
+}
 
     @Test
     void whatTheSummaryNeedsChangesNeitherTheHashNorTheJson() {
@@ -153,7 +147,7 @@ class ShortPlanTest {
     void aNameThatIsAnEnglishWordIsQuotedAndALongStepIsIndented() {
         PlanView plan = plan(0, needed("start member", "default"), needed("prevent start without data", "one"));
 
-        assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
+        assertThat(written(plan, OutputFormat.AUTO).lines())
                 .containsExactly(
                         "1. Start 'default' (because).", "2. Add a safeguard on 'one' against a start without data.");
         assertThat(Folding.paragraph("12. Start it again", 14)).containsExactly("12. Start it", "    again");
@@ -182,11 +176,10 @@ class ShortPlanTest {
         return new FakeInvocation(Lines.bind(List.of(command), List.of("replace")), format);
     }
 
-    private static List<String> shown(PlanView plan, FakeInvocation invocation) {
-        return written(ShortPlan.toConfirm(plan, RISK, invocation), OutputFormat.AUTO)
-                .lines()
-                .toList();
-    }
+private static List<String> shown(PlanView plan, PlanSummary summary) {
+var heading = new PlanHeading("member replace", "prod", "etcd 3.5.30, on 10.0.0.1", Optional.empty());
+return new ShortPlan(heading, plan).report(summary, line(OutputFormat.AUTO)).lines(false);
+}
 
     private static String written(View view, OutputFormat format) {
         var screen = new ByteArrayOutputStream();

@@ -21,12 +21,7 @@ final class KubernetesWarnings {
     static List<String> before(Optional<ApplicationData> data, PresentState present, ApiServers restarted) {
         if (data.isEmpty()) {
             return List.of(
-                    ("If Kubernetes uses this data, first stop %s yourself, and check that the EncryptionConfiguration still"
-                                    + " has the keys from the time of the data. It is unknown which keys the data needs.")
-                            .formatted(
-                                    restarted.names().isEmpty()
-                                            ? "its API servers"
-                                            : "the API servers on other hosts"));
+                    ifFound(!restarted.names().isEmpty()));
         }
         List<String> lines = new ArrayList<>();
         List<String> others = restarted.others(data.get().kubernetes().apiServers());
@@ -41,7 +36,15 @@ final class KubernetesWarnings {
         return lines;
     }
 
-    private static String stop(String which) {
+    /** @param seen whether an API server runs on the host of a member */
+static String ifFound(boolean seen) { return ("If Kubernetes uses this data, first stop %s yourself, and check that the EncryptionConfiguration still"
+                                    + " has the keys from the time of the data. It is unknown which keys the data needs.")
+                            .formatted(
+                                    !seen
+                                            ? "its API servers"
+                                            : "the API servers on other hosts"); }
+
+private static String stop(String which) {
         return "First stop %s yourself. It caches the old data, and Quorate can stop only static pods on the hosts of members."
                 .formatted(which);
     }

@@ -1,5 +1,9 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.kernel.output.ProperName;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
+import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.change.membership.LeaveStages;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
@@ -98,6 +102,13 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
     }
 
     @Override
+public PlanSummary summary(KnownCluster known, PlanReport preview) {
+int members = known.spec().members().size();
+return PlanSummary.of("remove %s permanently".formatted(ProperName.of(member.name())), Listed.SETUP)
+.with(Topic.CHANGES, "members: %d -> %d; etcd is removed from %s, and its data is moved aside".formatted(members, members - 1, member.address()));
+}
+
+@Override
     public Risk risk(PlanReport preview) {
         return new Risk.Loss(
                 member.name() + " will be permanently removed from the cluster, and its data will be moved aside",

@@ -1,5 +1,8 @@
 package dev.quorate.feature.admin.space;
 
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
+import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.change.operation.ApiOperation;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.guard.Risk;
@@ -33,6 +36,11 @@ record DefragmentCluster(DefragPolicy policy) implements ApiOperation {
     }
 
     @Override
+public PlanSummary summary(PlanReport preview) {
+return PlanSummary.STEPS.with(Topic.CLIENTS, "one member at a time does not respond");
+}
+
+@Override
     public Risk risk(PlanReport preview) {
         return new Risk.Disruption(
                 "members will be defragmented one at a time, and each member will not respond while it is"

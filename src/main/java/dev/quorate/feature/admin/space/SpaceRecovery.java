@@ -1,5 +1,8 @@
 package dev.quorate.feature.admin.space;
 
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
+import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -108,6 +111,17 @@ record SpaceRecovery(
         }
 
         @Override
+public PlanSummary summary(PlanReport preview) {
+return PlanSummary.of("compact and defragment the databases", Listed.NONE)
+.with(Topic.LOSES, keep == 1 ? "all old revisions" : "all but the newest %d revisions".formatted(keep))
+.with(Topic.KEEPS, "all current keys" + (snapshot.isPresent() ? ", and a snapshot from before" : ""))
+.with(Topic.CLIENTS, "each member pauses in turn; a watch from an old revision must read its keys again");
+}
+
+@Override
+public boolean hasVerdict() { return true; }
+
+@Override
         public Risk risk(PlanReport preview) {
             return new Risk.Disruption(
                     "old revisions will be removed, and current keys will be kept; clients that watch from an"
