@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.space;
 
+import java.util.stream.Stream;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.kernel.plan.PlanSummary.Listed;
 import dev.quorate.kernel.plan.PlanSummary.Topic;
 import dev.quorate.kernel.plan.PlanSummary;
@@ -37,7 +39,9 @@ record DefragmentCluster(DefragPolicy policy) implements ApiOperation {
 
     @Override
 public PlanSummary summary(PlanReport preview) {
-return PlanSummary.STEPS.with(Topic.CLIENTS, "one member at a time does not respond");
+List<String> sizes = preview.outcomes().stream().filter(outcome -> outcome.before() instanceof StepState.Needed)
+.flatMap(outcome -> outcome.step().unwrapped() instanceof DefragmentMember member ? member.forecast().stream() : Stream.empty()).toList();
+return PlanSummary.of("defragment one member at a time", Listed.NONE).with(Topic.CHANGES, sizes).with(Topic.CLIENTS, "a member does not respond while it is being defragmented");
 }
 
 @Override

@@ -79,7 +79,11 @@ record SpaceRecovery(
     }
 
     private void tell(Invocation invocation, List<MemberSpace> before) throws InterruptedException {
-        SpaceReport report = survey.report();
+        if (invocation.brief() && invocation.mayShorten()) {
+invocation.tell(new RecoveredSpace(before, survey.members(survey.state())).report(invocation.inner()));
+return;
+}
+SpaceReport report = survey.report();
         invocation.print(SpaceView.of(report, invocation));
         invocation.note("old revisions were removed; all current keys were kept");
         invocation.note(new RecoveredSpace(before, report.members()).text());
