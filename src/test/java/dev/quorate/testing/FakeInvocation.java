@@ -1,6 +1,5 @@
 package dev.quorate.testing;
 
-import java.util.function.Consumer;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.EndOfInputException;
@@ -23,6 +22,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /** A bound line whose output, notes and input are in memory, piped. */
 public final class FakeInvocation implements Invocation {
@@ -33,7 +33,7 @@ public final class FakeInvocation implements Invocation {
     private final List<String> notes = new ArrayList<>();
     private final Deque<String> typed = new ArrayDeque<>();
     private boolean interactive;
-private boolean brief;
+    private boolean brief;
     private boolean dryRun;
     private boolean silent;
     private boolean assumeYes;
@@ -62,14 +62,21 @@ private boolean brief;
         return this;
     }
 
-/** Notes go to a terminal too. */
-public FakeInvocation withBriefNotes() { brief = true; return atTerminal(); }
+    /** Notes go to a terminal too. */
+    public FakeInvocation withBriefNotes() {
+        brief = true;
+        return atTerminal();
+    }
 
-@Override
-public boolean brief() { return brief; }
+    @Override
+    public boolean brief() {
+        return brief;
+    }
 
-@Override
-public Optional<Consumer<String>> statusRow() { return brief ? Optional.of(_ -> {}) : Optional.empty(); }
+    @Override
+    public Optional<Consumer<String>> statusRow() {
+        return brief ? Optional.of(_ -> {}) : Optional.empty();
+    }
 
     /** What standard input holds. */
     public FakeInvocation typing(String... lines) {

@@ -1,14 +1,13 @@
 package dev.quorate.change.operation;
 
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.change.runner.ApiOperationRunner;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanSummary;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.session.health.ClusterState;
 import java.util.List;
@@ -32,11 +31,15 @@ public interface ApiOperation {
     /** What the operator must confirm. Called only if the dry run found something to do. */
     Risk risk(PlanReport preview);
 
-/** What a terminal shows in place of the {@link #risk}, with every loss of it. */
-default PlanSummary summary(PlanReport preview) { return PlanSummary.STEPS.with(Topic.EFFECT, risk(preview).consequence()); }
+    /** What a terminal shows in place of the {@link #risk}, with every loss of it. */
+    default PlanSummary summary(PlanReport preview) {
+        return PlanSummary.STEPS.with(Topic.EFFECT, risk(preview).consequence());
+    }
 
-/** Whether the command states the result itself, so that a terminal needs no line that says that the plan is done. */
-default boolean hasVerdict() { return false; }
+    /** Whether the command states the result itself, so that a terminal needs no line that says that the plan is done. */
+    default boolean hasVerdict() {
+        return false;
+    }
 
     /** Tells the operator what to do while the plan runs. */
     default PlanListener listener(Invocation invocation) {

@@ -1,8 +1,5 @@
 package dev.quorate.change.operation;
 
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.runner.OperationRunner;
@@ -16,6 +13,8 @@ import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanSummary;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
@@ -49,14 +48,18 @@ public interface ClusterOperation {
      */
     Risk risk(PlanReport preview);
 
-/** What a terminal shows in place of the {@link #risk}, with every loss of it. The words of the risk are fixed by the plan's hash; these are not. */
-default PlanSummary summary(KnownCluster cluster, PlanReport preview) {
-Risk risk = risk(preview);
-return risk.equals(Risk.Disruption.AS_SHOWN) ? PlanSummary.STEPS : PlanSummary.STEPS.with(Topic.EFFECT, risk.consequence());
-}
+    /** What a terminal shows in place of the {@link #risk}, with every loss of it. The words of the risk are fixed by the plan's hash; these are not. */
+    default PlanSummary summary(KnownCluster cluster, PlanReport preview) {
+        Risk risk = risk(preview);
+        return risk.equals(Risk.Disruption.AS_SHOWN)
+                ? PlanSummary.STEPS
+                : PlanSummary.STEPS.with(Topic.EFFECT, risk.consequence());
+    }
 
-/** Whether the command states the result itself, so that a terminal needs no line that says that the plan is done. */
-default boolean hasVerdict() { return false; }
+    /** Whether the command states the result itself, so that a terminal needs no line that says that the plan is done. */
+    default boolean hasVerdict() {
+        return false;
+    }
 
     /**
      * Whether to show the operator the plan and ask for confirmation. If not, the operation runs at once and only its

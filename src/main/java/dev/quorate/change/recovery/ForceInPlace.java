@@ -1,9 +1,5 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.kernel.output.ProperName;
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -27,8 +23,12 @@ import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.ProperName;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanSummary;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.MemberSettings.State;
@@ -114,25 +114,34 @@ public record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery rec
     }
 
     @Override
-public PlanSummary summary(KnownCluster known, PlanReport preview) {
-return PlanSummary.of("continue %s with the data of %s".formatted(known.name(), ProperName.of(survivor.name())), Listed.NONE)
-.with(Topic.CHANGES, "%s becomes the only member; the others then rejoin, and their old data is moved aside".formatted(ProperName.of(survivor.name())))
-.with(Topic.LOSES, Loss.of(Loss.Kind.OTHER_MEMBERS).text(survivor.name())).with(Topic.KEEPS, kept(preview)).with(Topic.CLIENTS, recovery.apiServersMeanwhile());
-}
+    public PlanSummary summary(KnownCluster known, PlanReport preview) {
+        return PlanSummary.of(
+                        "continue %s with the data of %s".formatted(known.name(), ProperName.of(survivor.name())),
+                        Listed.NONE)
+                .with(
+                        Topic.CHANGES,
+                        "%s becomes the only member; the others then rejoin, and their old data is moved aside"
+                                .formatted(ProperName.of(survivor.name())))
+                .with(Topic.LOSES, Loss.of(Loss.Kind.OTHER_MEMBERS).text(survivor.name()))
+                .with(Topic.KEEPS, kept(preview))
+                .with(Topic.CLIENTS, recovery.apiServersMeanwhile());
+    }
 
-private static String kept(PlanReport preview) { return preview.outcomes().stream()
+    private static String kept(PlanReport preview) {
+        return preview.outcomes().stream()
                 .filter(outcome -> outcome.step() instanceof CheckInPlace)
                 .map(outcome -> outcome.before() instanceof StepState.Done done ? done.found() : "")
                 .collect(Collectors.joining());
-        }
+    }
 
-@Override
-public Risk risk(PlanReport preview) {
-return new Risk.Loss(
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Loss(
                 "%s becomes the only member: %s; %s. The other members then rejoin, and their old data is moved aside"
                         .formatted(
                                 survivor.name(),
-                                kept(preview), Loss.of(Loss.Kind.OTHER_MEMBERS).text(survivor.name())),
+                                kept(preview),
+                                Loss.of(Loss.Kind.OTHER_MEMBERS).text(survivor.name())),
                 cluster.name());
     }
 

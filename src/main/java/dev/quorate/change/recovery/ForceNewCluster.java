@@ -1,10 +1,5 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.kernel.plan.Change;
-import dev.quorate.kernel.output.ProperName;
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.backup.salvage.BaseSnapshots;
@@ -28,7 +23,12 @@ import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.ProperName;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanSummary;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Path;
@@ -222,37 +222,61 @@ public final class ForceNewCluster implements RecoveryOperation {
     }
 
     @Override
-public PlanSummary summary(KnownCluster known, PlanReport preview) {
-if (survivors.filter(left -> !left.found().isEmpty()).isEmpty()) { return RecoveryOperation.super.summary(known, preview); }
-Survivors left = survivors.orElseThrow();
-Survivor best = left.found().getFirst();
-return recovery.summary(PlanSummary.of("rebuild %s from %s".formatted(cluster, ProperName.of(best.member())), Listed.SETUP)
-.with(Topic.LOSES, keepsWholeLog(preview) ? List.of("no write that is in the write-ahead log") : lostWrites(left))
-.with(Topic.LOSES, left.unused())
-.with(Topic.KEEPS, best.kept())
-.with(Topic.WARNING, best.doubt().stream().toList()), known.spec());
-}
+    public PlanSummary summary(KnownCluster known, PlanReport preview) {
+        if (survivors.filter(left -> !left.found().isEmpty()).isEmpty()) {
+            return RecoveryOperation.super.summary(known, preview);
+        }
+        Survivors left = survivors.orElseThrow();
+        Survivor best = left.found().getFirst();
+        return recovery.summary(
+                PlanSummary.of("rebuild %s from %s".formatted(cluster, ProperName.of(best.member())), Listed.SETUP)
+                        .with(
+                                Topic.LOSES,
+                                keepsWholeLog(preview)
+                                        ? List.of("no write that is in the write-ahead log")
+                                        : lostWrites(left))
+                        .with(Topic.LOSES, left.unused())
+                        .with(Topic.KEEPS, best.kept())
+                        .with(Topic.WARNING, best.doubt().stream().toList()),
+                known.spec());
+    }
 
-private List<String> lostWrites(Survivors left) {
-Survivor best = left.found().getFirst();
-List<String> lost = new ArrayList<>();
-if (!best.data().startable()) { lost.add(recovery.loss(Loss.Kind.DAMAGED_FILES, best.member())); }
-if (!wasAlone(left)) {
-lost.add(lost.isEmpty() ? recovery.loss(from.isPresent() ? Loss.Kind.MAJORITY_WRITES : Loss.Kind.OTHER_MEMBERS, best.member()) : Loss.of(Loss.Kind.OTHER_MEMBERS).text(best.member()));
-}
-return lost.isEmpty() ? List.of(recovery.loss(Loss.Kind.LATER_WRITES, best.member())) : lost;
-}
+    private List<String> lostWrites(Survivors left) {
+        Survivor best = left.found().getFirst();
+        List<String> lost = new ArrayList<>();
+        if (!best.data().startable()) {
+            lost.add(recovery.loss(Loss.Kind.DAMAGED_FILES, best.member()));
+        }
+        if (!wasAlone(left)) {
+            lost.add(
+                    lost.isEmpty()
+                            ? recovery.loss(
+                                    from.isPresent() ? Loss.Kind.MAJORITY_WRITES : Loss.Kind.OTHER_MEMBERS,
+                                    best.member())
+                            : Loss.of(Loss.Kind.OTHER_MEMBERS).text(best.member()));
+        }
+        return lost.isEmpty() ? List.of(recovery.loss(Loss.Kind.LATER_WRITES, best.member())) : lost;
+    }
 
-private boolean wasAlone(Survivors left) { return left.voters() == 1 && membership.joined() == 1; }
+    private boolean wasAlone(Survivors left) {
+        return left.voters() == 1 && membership.joined() == 1;
+    }
 
-/** Whether all of the only member's log is used, and neither its database nor a record shows a later write. */
-private boolean keepsWholeLog(PlanReport report) {
-return survivors.filter(this::wasAlone).filter(left -> left.unused().isEmpty()).flatMap(left -> left.ranking().best())
-.filter(best -> best.hasWholeLog() && recovery.knowsNothingAfter(best.data().highestRevision())).isPresent()
-&& report.outcomes().stream().flatMap(outcome -> outcome.changes().stream()).noneMatch(Change.LosingChange.class::isInstance);
-}
+    /** Whether all of the only member's log is used, and neither its database nor a record shows a later write. */
+    private boolean keepsWholeLog(PlanReport report) {
+        return survivors
+                        .filter(this::wasAlone)
+                        .filter(left -> left.unused().isEmpty())
+                        .flatMap(left -> left.ranking().best())
+                        .filter(best -> best.hasWholeLog()
+                                && recovery.knowsNothingAfter(best.data().highestRevision()))
+                        .isPresent()
+                && report.outcomes().stream()
+                        .flatMap(outcome -> outcome.changes().stream())
+                        .noneMatch(Change.LosingChange.class::isInstance);
+    }
 
-@Override
+    @Override
     public Risk risk(PlanReport preview) {
         return new Risk.Loss(
                 "%s; the old data is moved aside on each host"

@@ -1,8 +1,5 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.membership.RemovalStages;
 import dev.quorate.change.operation.ClusterOperation;
@@ -22,6 +19,7 @@ import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.MemberSettings.State;
@@ -107,14 +105,16 @@ public record RebuildMember(ReplaceMember replacement, ApiServers apiServers, Ow
     }
 
     @Override
-public PlanSummary summary(KnownCluster known, PlanReport preview) {
-return replacement.summary(known, preview);
-}
+    public PlanSummary summary(KnownCluster known, PlanReport preview) {
+        return replacement.summary(known, preview);
+    }
 
-@Override
-public boolean hasVerdict() { return true; }
+    @Override
+    public boolean hasVerdict() {
+        return true;
+    }
 
-@Override
+    @Override
     public Risk risk(PlanReport preview) {
         return replacement.risk(preview);
     }

@@ -1,12 +1,5 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.kernel.output.Report;
-import dev.quorate.kernel.output.ProperName;
-import dev.quorate.model.nodeconfig.Setting;
-import dev.quorate.kernel.plan.StepDescription;
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.concurrent.Pending;
@@ -28,7 +21,13 @@ import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.ProperName;
+import dev.quorate.kernel.output.Report;
+import dev.quorate.kernel.plan.PlanSummary;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepDescription;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
@@ -221,22 +220,34 @@ public final class Recovery {
     }
 
     /** Adds to {@code own} what every recovery into a new cluster says about itself. */
-PlanSummary summary(PlanSummary own, ClusterSpec spec) {
-return own.with(Topic.CHANGES, peerUrls(spec))
-.with(Topic.CHANGES, without.isEmpty() ? List.of() : List.of("the new cluster excludes " + StepDescription.inSentence(without.stream().sorted().toList())))
-.with(Topic.CLIENTS, apiServersMeanwhile()).with(Topic.WARNING, warnings());
-}
+    PlanSummary summary(PlanSummary own, ClusterSpec spec) {
+        return own.with(Topic.CHANGES, peerUrls(spec))
+                .with(
+                        Topic.CHANGES,
+                        without.isEmpty()
+                                ? List.of()
+                                : List.of("the new cluster excludes "
+                                        + StepDescription.inSentence(
+                                                without.stream().sorted().toList())))
+                .with(Topic.CLIENTS, apiServersMeanwhile())
+                .with(Topic.WARNING, warnings());
+    }
 
-/** A member that sets no peer URL has etcd's default, but the new member list is made from the cluster file. */
-private List<String> peerUrls(ClusterSpec spec) {
-return members(spec).stream().filter(member -> member.overrides().unset().contains(Setting.INITIAL_ADVERTISE_PEER_URLS))
-.map(member -> "%s sets no peer URL, and gets %s in the member list".formatted(ProperName.of(member.name()), new MemberUrls(spec).advertisePeers(member))).toList();
-}
+    /** A member that sets no peer URL has etcd's default, but the new member list is made from the cluster file. */
+    private List<String> peerUrls(ClusterSpec spec) {
+        return members(spec).stream()
+                .filter(member -> member.overrides().unset().contains(Setting.INITIAL_ADVERTISE_PEER_URLS))
+                .map(member -> "%s sets no peer URL, and gets %s in the member list"
+                        .formatted(ProperName.of(member.name()), new MemberUrls(spec).advertisePeers(member)))
+                .toList();
+    }
 
-/** Whether no host or record knows of a revision after {@code kept}, and no key of the v2 API is lost. */
-boolean knowsNothingAfter(long kept) { return record().highest() <= kept && v2 == Loss.V2.UNAFFECTED; }
+    /** Whether no host or record knows of a revision after {@code kept}, and no key of the v2 API is lost. */
+    boolean knowsNothingAfter(long kept) {
+        return record().highest() <= kept && v2 == Loss.V2.UNAFFECTED;
+    }
 
-/** The API servers that it stops and starts. */
+    /** The API servers that it stops and starts. */
     ApiServers apiServers() {
         return apiServers;
     }
@@ -350,50 +361,68 @@ boolean knowsNothingAfter(long kept) { return record().highest() <= kept && v2 =
         clients.confirmed();
     }
 
-/**
- * Records that the hosts match the cluster file, and tells the operator what is left to do.
- *
- * @param mayLose whether there may have been writes after those in {@code data}
- */
-void end(Invocation invocation, KnownCluster cluster, VerifiedSnapshot data, boolean mayLose) {
-cluster.recordApplied();
-RevisionRecord.write(cluster.clusterDirectory(), revision.orElseThrow().raised(data.revision()));
-invocation.note(servedBefore() ? outcomeBefore(cluster, data) : outcome(invocation, cluster, data) + (mayLose ? "; any later writes are lost" : ""));
-peerUrls(cluster.spec()).forEach(invocation.interactive() ? invocation::detail : invocation::note);
-revision.flatMap(RevisionBump::warning).ifPresent(invocation::note);
-if (v2 != Loss.V2.UNAFFECTED) {
-invocation.note(Loss.NONE.with(v2).text(""));
-invocation.note(V2Loss.PATRONI);
-}
-UsableHints hints = UsableHints.of(cluster.spec());
-Optional<ApplicationData> contents = clients.contents(data.file(), cluster.clusterDirectory(), record());
-List<String> left = new ArrayList<>(aboutKubernetes(contents));
-new ClientAdvice(data, contents, apiServers.names()).lines().forEach(line -> left.add(hints.in(line)));
-left.addAll(aboutExcluded(cluster));
-var saved = new SavedSettings(cluster.clusterDirectory(), record().token());
-contents.ifPresent(known -> left.addAll(known.aboutPatroniAfter(record().pauses(), saved)));
-tellWhatIsLeft(invocation, left);
-RecoveryRecord.delete(cluster.clusterDirectory());
-}
+    /**
+     * Records that the hosts match the cluster file, and tells the operator what is left to do.
+     *
+     * @param mayLose whether there may have been writes after those in {@code data}
+     */
+    void end(Invocation invocation, KnownCluster cluster, VerifiedSnapshot data, boolean mayLose) {
+        cluster.recordApplied();
+        RevisionRecord.write(cluster.clusterDirectory(), revision.orElseThrow().raised(data.revision()));
+        invocation.note(
+                servedBefore()
+                        ? outcomeBefore(cluster, data)
+                        : outcome(invocation, cluster, data) + (mayLose ? "; any later writes are lost" : ""));
+        peerUrls(cluster.spec()).forEach(invocation.interactive() ? invocation::detail : invocation::note);
+        revision.flatMap(RevisionBump::warning).ifPresent(invocation::note);
+        if (v2 != Loss.V2.UNAFFECTED) {
+            invocation.note(Loss.NONE.with(v2).text(""));
+            invocation.note(V2Loss.PATRONI);
+        }
+        UsableHints hints = UsableHints.of(cluster.spec());
+        Optional<ApplicationData> contents = clients.contents(data.file(), cluster.clusterDirectory(), record());
+        List<String> left = new ArrayList<>(aboutKubernetes(contents));
+        new ClientAdvice(data, contents, apiServers.names()).lines().forEach(line -> left.add(hints.in(line)));
+        left.addAll(aboutExcluded(cluster));
+        var saved = new SavedSettings(cluster.clusterDirectory(), record().token());
+        contents.ifPresent(known -> left.addAll(known.aboutPatroniAfter(record().pauses(), saved)));
+        tellWhatIsLeft(invocation, left);
+        RecoveryRecord.delete(cluster.clusterDirectory());
+    }
 
-static void tellWhatIsLeft(Invocation invocation, List<String> lines) {
-if (invocation.brief()) { invocation.tell(Report.empty().next(String.join("\n", lines))); } else { lines.forEach(invocation::note); }
-}
+    static void tellWhatIsLeft(Invocation invocation, List<String> lines) {
+        if (invocation.brief()) {
+            invocation.tell(Report.empty().next(String.join("\n", lines)));
+        } else {
+            lines.forEach(invocation::note);
+        }
+    }
 
-List<String> aboutExcluded(KnownCluster cluster) {
-String how = MemberOwner.of(cluster.spec()).allows(OwnerTask.MOVE)
-? "to add it again, run 'member replace %1$s %2$s' (with --host to use another host)"
-: "to see how to add it again, run 'recover %2$s'";
-return Stream.concat(without.stream().sorted().map(name -> ("%1$s is not part of the new cluster; " + how).formatted(name, cluster.name())), splitWarning.map("warning: "::concat).stream()).toList();
-}
+    List<String> aboutExcluded(KnownCluster cluster) {
+        String how = MemberOwner.of(cluster.spec()).allows(OwnerTask.MOVE)
+                ? "to add it again, run 'member replace %1$s %2$s' (with --host to use another host)"
+                : "to see how to add it again, run 'recover %2$s'";
+        return Stream.concat(
+                        without.stream()
+                                .sorted()
+                                .map(name -> ("%1$s is not part of the new cluster; " + how)
+                                        .formatted(name, cluster.name())),
+                        splitWarning.map("warning: "::concat).stream())
+                .toList();
+    }
 
-private String outcome(Invocation invocation, KnownCluster cluster, VerifiedSnapshot data) {
-if (!invocation.brief()) { return "%s, with the old cluster's data up to revision %d".formatted(servesAgain(cluster), data.revision()); }
-String state = invocation.inner() ? "has" : "is available again after %d s, with".formatted(seconds());
-return "%s %s the data up to revision %d".formatted(cluster.name(), state, data.revision());
-}
+    private String outcome(Invocation invocation, KnownCluster cluster, VerifiedSnapshot data) {
+        if (!invocation.brief()) {
+            return "%s, with the old cluster's data up to revision %d".formatted(servesAgain(cluster), data.revision());
+        }
+        String state = invocation.inner() ? "has" : "is available again after %d s, with".formatted(seconds());
+        return "%s %s the data up to revision %d".formatted(cluster.name(), state, data.revision());
+    }
 
-private long seconds() { return Duration.between(begun.orElseThrow(), served.orElseGet(clock::instant)).toSeconds(); }
+    private long seconds() {
+        return Duration.between(begun.orElseThrow(), served.orElseGet(clock::instant))
+                .toSeconds();
+    }
 
     /** Notes that the {@link RecoveryRecord#first} member serves, and returns what the operator is told at once. */
     Optional<String> firstServes() {
@@ -409,9 +438,7 @@ private long seconds() { return Duration.between(begun.orElseThrow(), served.orE
 
     /** Speaks only of etcd. The time is counted from the confirmation, and is not the length of the outage. */
     String servesAgain(KnownCluster cluster) {
-        return "%s: etcd is available again %d s after the recovery began"
-                .formatted(
-                        cluster.name(), seconds());
+        return "%s: etcd is available again %d s after the recovery began".formatted(cluster.name(), seconds());
     }
 
     /** Nothing was restored now, which the operator may have expected. */

@@ -1,10 +1,10 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.change.recovery.clients.ClientWarnings;
 import dev.quorate.backup.snapshot.RestoreInput;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.recovery.clients.ApplicationData;
+import dev.quorate.change.recovery.clients.ClientWarnings;
 import dev.quorate.change.recovery.clients.PauseFiles;
 import dev.quorate.change.recovery.clients.PausedInput;
 import dev.quorate.change.recovery.clients.PresentState;
@@ -123,9 +123,11 @@ final class RecoveryClients {
         }
 
         @Override
-public List<String> details() { return ClientWarnings.precautions(); }
+        public List<String> details() {
+            return ClientWarnings.precautions();
+        }
 
-@Override
+        @Override
         public StepState inspect() throws InterruptedException {
             if (warnings == null) {
                 warnings = finder.run();

@@ -50,9 +50,11 @@ interface RecoveryOperation extends ClusterOperation {
     }
 
     @Override
-default boolean hasVerdict() { return true; }
+    default boolean hasVerdict() {
+        return true;
+    }
 
-@Override
+    @Override
     default boolean savesFile() {
         return true;
     }

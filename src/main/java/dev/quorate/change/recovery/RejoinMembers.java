@@ -1,6 +1,5 @@
 package dev.quorate.change.recovery;
 
-import java.util.stream.Stream;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.membership.FenceMember;
@@ -27,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Starts the member that {@link ForceInPlace} has made the only one, and adds the others again as learners.
@@ -125,7 +125,14 @@ public record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) 
         cluster.recordApplied();
         invocation.note("%s, with the data of %s; writes that only the others had are lost"
                 .formatted(recovery.servesAgain(cluster), survivor.name()));
-        Recovery.tellWhatIsLeft(invocation, Stream.of(recovery.aboutKubernetes(recovery.clients().inPlace()), recovery.aboutExcluded(cluster), recovery.clients().afterInPlace()).flatMap(List::stream).toList());
+        Recovery.tellWhatIsLeft(
+                invocation,
+                Stream.of(
+                                recovery.aboutKubernetes(recovery.clients().inPlace()),
+                                recovery.aboutExcluded(cluster),
+                                recovery.clients().afterInPlace())
+                        .flatMap(List::stream)
+                        .toList());
         RecoveryRecord.delete(cluster.clusterDirectory());
         RecoveryRecord.delete(journal(cluster.clusterDirectory(), survivor));
     }

@@ -1,8 +1,5 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.backup.snapshot.RestoreInput;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
@@ -22,6 +19,9 @@ import dev.quorate.format.store.StoredCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanSummary;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Path;
@@ -173,13 +173,19 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
     }
 
     @Override
-public PlanSummary summary(KnownCluster known, PlanReport preview) {
-if (recovery.hasReplacedAll()) { return RecoveryOperation.super.summary(known, preview); }
-return recovery.summary(PlanSummary.of("restore " + known.name(), Listed.SETUP).with(Topic.CHANGES, "all data is replaced by " + origin())
-.with(Topic.LOSES, recovery.loss(Loss.Kind.AFTER_SNAPSHOT, known.name())).with(Topic.WARNING, doubts()), known.spec());
-}
+    public PlanSummary summary(KnownCluster known, PlanReport preview) {
+        if (recovery.hasReplacedAll()) {
+            return RecoveryOperation.super.summary(known, preview);
+        }
+        return recovery.summary(
+                PlanSummary.of("restore " + known.name(), Listed.SETUP)
+                        .with(Topic.CHANGES, "all data is replaced by " + origin())
+                        .with(Topic.LOSES, recovery.loss(Loss.Kind.AFTER_SNAPSHOT, known.name()))
+                        .with(Topic.WARNING, doubts()),
+                known.spec());
+    }
 
-@Override
+    @Override
     public Risk risk(PlanReport preview) {
         String name = cluster.name();
         if (recovery.hasReplacedAll()) {
@@ -188,25 +194,24 @@ return recovery.summary(PlanSummary.of("restore " + known.name(), Listed.SETUP).
         }
         List<String> losses = new ArrayList<>();
         losses.add("all data of %s is replaced by %s; %s; the old data is moved aside on each host"
-                .formatted(
-                        name,
-                        origin(), recovery.loss(Loss.Kind.AFTER_SNAPSHOT, name)));
-losses.addAll(doubts());
+                .formatted(name, origin(), recovery.loss(Loss.Kind.AFTER_SNAPSHOT, name)));
+        losses.addAll(doubts());
         losses.addAll(recovery.warnings());
         losses.addAll(recovery.apiServersMeanwhile());
         return new Risk.Loss(String.join("; ", losses), name);
     }
 
-    private String origin() { return source.origin()
-                                .orElse("the data in %s (revision %d, saved %s)"
-                                        .formatted(
-                                                source.snapshot().file().getFileName(),
-                                                source.snapshot().revision(),
-                                                PointInTime.text(
-                                                        source.snapshot().saved()))); }
+    private String origin() {
+        return source.origin()
+                .orElse("the data in %s (revision %d, saved %s)"
+                        .formatted(
+                                source.snapshot().file().getFileName(),
+                                source.snapshot().revision(),
+                                PointInTime.text(source.snapshot().saved())));
+    }
 
-private List<String> doubts() {
-List<String> doubts = new ArrayList<>();
+    private List<String> doubts() {
+        List<String> doubts = new ArrayList<>();
         if (source.remote().isEmpty() && new SnapshotFile(source.snapshot().file()).isDatabaseCopy()) {
             doubts.add("the file is a copy of a database, not a snapshot: its pages are undamaged, but its values"
                     + " have no checksum, and writes that were only in the write-ahead log are missing");
@@ -217,10 +222,10 @@ List<String> doubts = new ArrayList<>();
                                 .formatted(reader.member())));
         source.snapshot().contradiction().ifPresent(what -> doubts.add("the snapshot " + what));
         source.salvageLoss().ifPresent(loss -> doubts.add(loss.headline()));
-return doubts;
-}
+        return doubts;
+    }
 
-@Override
+    @Override
     public void done(Invocation invocation, KnownCluster known, PlanReport report) {
         recovery.end(invocation, known, source.snapshot(), true);
     }

@@ -60,16 +60,23 @@ public record Survivor(Node node, DataDirectory data) implements MemberCopy {
     }
 
     /** Whether its log is undamaged, and all of it is used. */
-boolean hasWholeLog() {
-return data.log().damage().isEmpty() && !data.log().torn() && data.lastIndex() > 0 && data.kept().index() == data.lastIndex();
-}
+    boolean hasWholeLog() {
+        return data.log().damage().isEmpty()
+                && !data.log().torn()
+                && data.lastIndex() > 0
+                && data.kept().index() == data.lastIndex();
+    }
 
-/** Like {@link #described}, without its name, and without log positions where a revision or the whole log is kept. */
-String kept() {
-return data.part().filter(part -> part.other().isPresent() || !hasWholeLog()).map(UsablePart::text).or(this::revision).orElse("");
-}
+    /** Like {@link #described}, without its name, and without log positions where a revision or the whole log is kept. */
+    String kept() {
+        return data.part()
+                .filter(part -> part.other().isPresent() || !hasWholeLog())
+                .map(UsablePart::text)
+                .or(this::revision)
+                .orElse("");
+    }
 
-/** For example, {@code etcd1 has the data up to revision 795 (log index 812, term 4)}. */
+    /** For example, {@code etcd1 has the data up to revision 795 (log index 812, term 4)}. */
     String described() {
         if (data.part().flatMap(UsablePart::other).isPresent()) {
             return node.name() + " has " + data.part().orElseThrow().text();

@@ -57,11 +57,12 @@ record Survivors(DataRanking<Survivor> ranking, int voters, Optional<SalvageRepo
 
     /** What is wrong with the data that is used, and why that of other members is not. */
     List<String> losses() {
-        return Stream.concat(ranking.best().flatMap(Survivor::doubt).stream(), unused().stream()).toList();
-}
+        return Stream.concat(ranking.best().flatMap(Survivor::doubt).stream(), unused().stream())
+                .toList();
+    }
 
-/** The data that a salvage could not save, and that of members which cannot be used. */
-List<String> unused() {
+    /** The data that a salvage could not save, and that of members which cannot be used. */
+    List<String> unused() {
         Optional<UsablePart> part = ranking.best().flatMap(best -> best.data().part());
         Stream<String> unused = ranking.excluded().stream()
                 .filter(each -> part.filter(

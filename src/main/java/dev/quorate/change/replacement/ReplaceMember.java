@@ -1,9 +1,5 @@
 package dev.quorate.change.replacement;
 
-import dev.quorate.kernel.output.ProperName;
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.adoption.CheckCertificates;
 import dev.quorate.change.identity.CheckHostIdentity;
 import dev.quorate.change.membership.FenceMember;
@@ -40,9 +36,13 @@ import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.ProperName;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanSummary;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
@@ -347,17 +347,24 @@ public record ReplaceMember(
     }
 
     @Override
-public PlanSummary summary(KnownCluster known, PlanReport preview) {
-String shown = ProperName.of(member.name());
-return PlanSummary.of("rebuild %s from the other members".formatted(shown), Listed.SETUP)
-.with(Topic.CHANGES, old.address().equals(member.address()) ? List.of() : List.of("the address of %s: %s -> %s".formatted(shown, old.address(), member.address())))
-.with(Topic.LOSES, "any writes that only %s has".formatted(shown));
-}
+    public PlanSummary summary(KnownCluster known, PlanReport preview) {
+        String shown = ProperName.of(member.name());
+        return PlanSummary.of("rebuild %s from the other members".formatted(shown), Listed.SETUP)
+                .with(
+                        Topic.CHANGES,
+                        old.address().equals(member.address())
+                                ? List.of()
+                                : List.of("the address of %s: %s -> %s"
+                                        .formatted(shown, old.address(), member.address())))
+                .with(Topic.LOSES, "any writes that only %s has".formatted(shown));
+    }
 
-@Override
-public boolean hasVerdict() { return true; }
+    @Override
+    public boolean hasVerdict() {
+        return true;
+    }
 
-@Override
+    @Override
     public Risk risk(PlanReport preview) {
         return new Risk.Loss(
                 "%s. Writes that only %s has will be lost".formatted(described(), member.name()), member.name());
@@ -373,10 +380,16 @@ public boolean hasVerdict() { return true; }
     @Override
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         if (invocation.brief()) {
-if (!invocation.inner()) { invocation.note("%s has rejoined %s%s.".formatted(ProperName.of(member.name()), cluster.name(), PromoteMember.hasCompared(report) ? " with a complete copy of the data" : "")); }
-return;
-}
-invocation.note("%s has rejoined the cluster%s. No data was lost from the other members."
+            if (!invocation.inner()) {
+                invocation.note("%s has rejoined %s%s."
+                        .formatted(
+                                ProperName.of(member.name()),
+                                cluster.name(),
+                                PromoteMember.hasCompared(report) ? " with a complete copy of the data" : ""));
+            }
+            return;
+        }
+        invocation.note("%s has rejoined the cluster%s. No data was lost from the other members."
                 .formatted(
                         member.name(),
                         PromoteMember.hasCompared(report) ? " with a complete copy of the cluster's data" : ""));

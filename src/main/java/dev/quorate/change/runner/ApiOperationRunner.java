@@ -1,7 +1,5 @@
 package dev.quorate.change.runner;
 
-import java.util.List;
-import dev.quorate.change.view.PlanHeading;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.concurrent.ParallelWork;
@@ -10,6 +8,7 @@ import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.operation.ApiOperation;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.view.OwnNames;
+import dev.quorate.change.view.PlanHeading;
 import dev.quorate.change.view.ProgressLine;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.ClusterLock;
@@ -37,6 +36,7 @@ import dev.quorate.session.Sessions;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.session.audit.Auditor;
 import dev.quorate.session.health.ClusterState;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -90,8 +90,13 @@ public final class ApiOperationRunner {
             RunningCluster cluster = new RunningCluster(session.shownName(), clients, settings, tools.polling());
             ClusterState state = cluster.probe();
             Supplier<Plan> plan = () -> Plan.ofCommand(operation.name(), operation.plan(cluster, state));
-            var display = new PlanDisplay(invocation, PlanHeading.of(operation.name(), session.shownName(), state), operation::summary, List::of);
-PlanConfirmation agreement = new PlanConfirmation(display, OwnNames.NONE, Long.toHexString(state.clusterId()), operation::risk, _ -> true);
+            var display = new PlanDisplay(
+                    invocation,
+                    PlanHeading.of(operation.name(), session.shownName(), state),
+                    operation::summary,
+                    List::of);
+            PlanConfirmation agreement = new PlanConfirmation(
+                    display, OwnNames.NONE, Long.toHexString(state.clusterId()), operation::risk, _ -> true);
             if (invocation.dryRun()) {
                 PlanReport report = preview(plan.get());
                 invocation.dryRunFound(agreement.result(report, false));
@@ -135,21 +140,25 @@ PlanConfirmation agreement = new PlanConfirmation(display, OwnNames.NONE, Long.t
         }
     }
 
-    private PlanReport runAlone(PlanConfirmation agreement, Supplier<Plan> plan, Optional<LockRequest> lock, ApiOperation operation) {
-Invocation invocation = agreement.invocation();
-try (var progress = new ProgressLine(invocation, tools.working(), operation.hasVerdict())) {
-        if (agreement.isNeeded()) {
-            PlanReport agreed = agreement.on(() -> preview(plan.get()), progress);
-            if (agreed.settled()) {
-                tellWhy(invocation, agreed);
-                return agreed;
+    private PlanReport runAlone(
+            PlanConfirmation agreement, Supplier<Plan> plan, Optional<LockRequest> lock, ApiOperation operation) {
+        Invocation invocation = agreement.invocation();
+        try (var progress = new ProgressLine(invocation, tools.working(), operation.hasVerdict())) {
+            if (agreement.isNeeded()) {
+                PlanReport agreed = agreement.on(() -> preview(plan.get()), progress);
+                if (agreed.settled()) {
+                    tellWhy(invocation, agreed);
+                    return agreed;
+                }
+            } else {
+                agreement.display().announce();
             }
-        } else { agreement.display().announce(); }
-return lockAndChange(plan, lock, progress.and(operation.listener(invocation)));
-}}
+            return lockAndChange(plan, lock, progress.and(operation.listener(invocation)));
+        }
+    }
 
-private PlanReport lockAndChange(Supplier<Plan> plan, Optional<LockRequest> lock, PlanListener own) {
-if (lock.isEmpty()) {
+    private PlanReport lockAndChange(Supplier<Plan> plan, Optional<LockRequest> lock, PlanListener own) {
+        if (lock.isEmpty()) {
             return change(plan.get(), StepGate.OPEN, own);
         }
         ClusterSpec spec = lock.get().cluster().spec();
@@ -160,10 +169,9 @@ if (lock.isEmpty()) {
         }
     }
 
-    private PlanReport change( Plan plan, StepGate gate, PlanListener own) {
-        PlanListener listener =
-                    auditor.plan(sessions.current().shownName()).and(own);
-            return runner().run(plan, listener, PlanQuestions.NONE, gate);
+    private PlanReport change(Plan plan, StepGate gate, PlanListener own) {
+        PlanListener listener = auditor.plan(sessions.current().shownName()).and(own);
+        return runner().run(plan, listener, PlanQuestions.NONE, gate);
     }
 
     private static void tellWhy(Invocation invocation, PlanReport settled) {

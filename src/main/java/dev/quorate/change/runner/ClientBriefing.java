@@ -1,6 +1,5 @@
 package dev.quorate.change.runner;
 
-import java.util.ArrayList;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.change.clients.ClientStages;
 import dev.quorate.change.journal.RollingFlags;
@@ -13,8 +12,8 @@ import dev.quorate.cluster.clients.ServiceOutage;
 import dev.quorate.cluster.clients.UnloggedRefusals;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.kernel.command.Invocation;
-import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.session.clients.ApplicationSurvey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -61,22 +60,24 @@ final class ClientBriefing {
         return !operation.stopsForClients() && change.endsOldAccess();
     }
 
-/** The notices, which the caller must show. Later calls return none. */
-List<String> take() {
-if (!shown.isEmpty() || changes.isEmpty()) { return List.of();
+    /** The notices, which the caller must show. Later calls return none. */
+    List<String> take() {
+        if (!shown.isEmpty() || changes.isEmpty()) {
+            return List.of();
         }
         ApplicationSurvey applications = ClientStages.applications(cluster);
         shown = changes.stream()
                 .map(change -> new ClientNotice(change, applications))
                 .toList();
         List<String> lines = new ArrayList<>();
-shown.stream().flatMap(notice -> notice.lines().stream()).distinct().forEach(lines::add);
+        shown.stream().flatMap(notice -> notice.lines().stream()).distinct().forEach(lines::add);
         if (changes.stream().anyMatch(ClientChange::mayRefuseClients)) {
             UnloggedRefusals.warnings(OperationContext.nodes(cluster.current())).forEach(lines::add);
         }
         if (changes.stream().anyMatch(this::isLastStop)) {
-            lines.addAll(connections().lines()); }
-return lines;
+            lines.addAll(connections().lines());
+        }
+        return lines;
     }
 
     private ClientSurvey connections() {

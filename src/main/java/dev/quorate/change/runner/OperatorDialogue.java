@@ -1,8 +1,8 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.change.view.PlanHeading;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.change.view.PlanHeading;
 import dev.quorate.change.view.PlanView;
 import dev.quorate.change.view.ProgressLine;
 import dev.quorate.cluster.home.KnownCluster;
@@ -41,31 +41,41 @@ final class OperatorDialogue implements AutoCloseable {
     }
 
     void showLocation() {
-if (!hasHeading()) { MemberRuntime.of(cluster.spec()).site().location(cluster.spec()).ifPresent(invocation::note); }
-}
+        if (!hasHeading()) {
+            MemberRuntime.of(cluster.spec()).site().location(cluster.spec()).ifPresent(invocation::note);
+        }
+    }
 
-void showEdits() { (hasHeading() ? cluster.draft().notesOnIgnored() : cluster.draft().notes()).forEach(invocation::note); }
+    void showEdits() {
+        (hasHeading() ? cluster.draft().notesOnIgnored() : cluster.draft().notes()).forEach(invocation::note);
+    }
 
-/** The heading of a plan has the location and the edits. */
-private boolean hasHeading() { return PlanDisplay.hasHeading(invocation) && (asks() || invocation.dryRun()); }
+    /** The heading of a plan has the location and the edits. */
+    private boolean hasHeading() {
+        return PlanDisplay.hasHeading(invocation) && (asks() || invocation.dryRun());
+    }
 
     /** @throws OperatorException if a host could not be inspected or a step is refused */
     void showDryRun(PlanReport found, List<DryRunResult.SideEffect> effects) {
-        PlanConfirmation agreement = confirmation(briefing()); invocation.dryRunFound(agreement.result(found, operation.isRecovery()).with(effects));
+        PlanConfirmation agreement = confirmation(briefing());
+        invocation.dryRunFound(agreement.result(found, operation.isRecovery()).with(effects));
         if (invocation.command().flags().contains(PlanHash.APPROVE)) {
             agreement.print(operation.isRecovery() ? agreement.viewWithLoss(found) : agreement.view(found));
         } else {
-            agreement.print(PlanView.of(found, cluster.spec(), detail())); }
+            agreement.print(PlanView.of(found, cluster.spec(), detail()));
+        }
         HostSurvey.requireClear(invocation, cluster, found);
     }
 
     /** See {@link OperationPreview#show}. */
     void showPlan(PlanReport found, boolean whole) {
         PlanConfirmation agreement = confirmation(briefing());
-Optional<PlanHash> hash = agreement.hash(found);
-boolean summarized = agreement.print(PlanView.of(found, cluster.spec(), whole ? PlanDetail.FULL : detail())
+        Optional<PlanHash> hash = agreement.hash(found);
+        boolean summarized = agreement.print(PlanView.of(found, cluster.spec(), whole ? PlanDetail.FULL : detail())
                 .with(hash));
-        if (hash.isPresent() && !summarized) { invocation.note("Pass --approve to the command '" + operation.name() + "'."); }
+        if (hash.isPresent() && !summarized) {
+            invocation.note("Pass --approve to the command '" + operation.name() + "'.");
+        }
         HostSurvey.requireClear(invocation, cluster, found);
     }
 
@@ -76,18 +86,22 @@ boolean summarized = agreement.print(PlanView.of(found, cluster.spec(), whole ? 
      */
     Optional<PlanReport> confirm(Supplier<PlanReport> preview) {
         if (asks() || (operation.isAgreed() && request.talksToOperator() && invocation.brief())) {
-progress = Optional.of(new ProgressLine(invocation, access.tools().working(), operation.hasVerdict()));
-}
-if (!asks()) { return Optional.empty(); }
-ClientBriefing clients = briefing();
-PlanConfirmation agreement = confirmation(clients);
+            progress = Optional.of(new ProgressLine(invocation, access.tools().working(), operation.hasVerdict()));
+        }
+        if (!asks()) {
+            return Optional.empty();
+        }
+        ClientBriefing clients = briefing();
+        PlanConfirmation agreement = confirmation(clients);
         if (agreement.isNeeded()) {
             PlanReport agreed = agreement.on(preview, progress.orElseThrow());
             if (agreed.settled()) {
                 return Optional.of(agreed);
             }
-        } else { agreement.display().announce(); }
-clients.beforeChange();
+        } else {
+            agreement.display().announce();
+        }
+        clients.beforeChange();
         return Optional.empty();
     }
 
@@ -115,8 +129,12 @@ clients.beforeChange();
     }
 
     private PlanConfirmation confirmation(ClientBriefing clients) {
-var display = new PlanDisplay(invocation, PlanHeading.of(operation.name(), cluster), found -> operation.summary(cluster, found), clients::take);
-return PlanConfirmation.of(display, cluster, operation);
+        var display = new PlanDisplay(
+                invocation,
+                PlanHeading.of(operation.name(), cluster),
+                found -> operation.summary(cluster, found),
+                clients::take);
+        return PlanConfirmation.of(display, cluster, operation);
     }
 
     private ClientBriefing briefing() {

@@ -1,6 +1,5 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.change.view.ProgressLine;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -9,12 +8,11 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.view.OwnNames;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.change.view.PlanView;
-import dev.quorate.change.view.ShortPlan;
+import dev.quorate.change.view.ProgressLine;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.Invocation;
-import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.PlanReport;
@@ -31,13 +29,16 @@ import java.util.function.Supplier;
  * @param risk returns what the operator must confirm, given the dry run
  * @param stops whether an obstacle prevents the whole operation
  */
-record PlanConfirmation(PlanDisplay display,
+record PlanConfirmation(
+        PlanDisplay display,
         OwnNames names,
         String subject,
         Function<PlanReport, Risk> risk,
         Predicate<StepOutcome> stops) {
 
-    static PlanConfirmation of(PlanDisplay display, KnownCluster cluster, ClusterOperation operation) { return new PlanConfirmation(display,
+    static PlanConfirmation of(PlanDisplay display, KnownCluster cluster, ClusterOperation operation) {
+        return new PlanConfirmation(
+                display,
                 OwnNames.of(cluster.spec()),
                 cluster.document().text() + "\0" + operation.inputs(),
                 operation::risk,
@@ -51,12 +52,16 @@ record PlanConfirmation(PlanDisplay display,
         }
     }
 
-    Invocation invocation() { return display.invocation(); }
+    Invocation invocation() {
+        return display.invocation();
+    }
 
-/** See {@link PlanDisplay#print}. */
-boolean print(PlanView plan) { return display.print(plan, canRun(plan.report())); }
+    /** See {@link PlanDisplay#print}. */
+    boolean print(PlanView plan) {
+        return display.print(plan, canRun(plan.report()));
+    }
 
-/** Whether the plan must be inspected before it runs: {@code --yes} does not override {@code --approve}. */
+    /** Whether the plan must be inspected before it runs: {@code --yes} does not override {@code --approve}. */
     boolean isNeeded() {
         return !invocation().assumeYes() || invocation().given(PlanHash.APPROVE);
     }
@@ -101,7 +106,7 @@ boolean print(PlanView plan) { return display.print(plan, canRun(plan.report()))
      * @throws OperatorException if the operator does not agree, or an obstacle prevents the operation
      */
     PlanReport on(Supplier<PlanReport> dryRun, ProgressLine progress) {
-        
+
         return invocation()
                 .get(PlanHash.APPROVE)
                 .map(approved -> by(approved, view(dryRun.get())))
@@ -115,18 +120,21 @@ boolean print(PlanView plan) { return display.print(plan, canRun(plan.report()))
     private PlanReport byAsking(Supplier<PlanReport> dryRun, ProgressLine progress) {
         PlanReport shown = PlanReport.NOTHING;
         PlanReport found = dryRun.get();
-        if (found.settled()) { display.announce(); }
-while (!found.settled() && !found.isPartOf(shown)) {
+        if (found.settled()) {
+            display.announce();
+        }
+        while (!found.settled() && !found.isPartOf(shown)) {
             if (shown.open()) {
                 invocation().note("The plan has changed since it was shown. This is the new plan:");
             }
             PlanView steps = steps(found);
             if (!canRun(found)) {
-                display.showObstacles(steps); found.requireClearAsShown();
+                display.showObstacles(steps);
+                found.requireClearAsShown();
             }
             display.confirm(steps, risk.apply(found));
             progress.follows(found);
-shown = found;
+            shown = found;
             found = dryRun.get();
         }
         return found;
@@ -140,7 +148,7 @@ shown = found;
      */
     private PlanReport by(PlanHash approved, PlanView plan) {
         display.announce();
-if (plan.report().settled() || plan.hash().equals(Optional.of(approved))) {
+        if (plan.report().settled() || plan.hash().equals(Optional.of(approved))) {
             return plan.report();
         }
         invocation().preview(plan);

@@ -1,8 +1,5 @@
 package dev.quorate.change.up;
 
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.change.clients.ClientStages;
 import dev.quorate.change.membership.FenceMember;
 import dev.quorate.change.membership.JoinStages;
@@ -33,6 +30,7 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
@@ -272,11 +270,11 @@ public record ClusterUp(List<NodeSpec> added, PlanOptions options, Ending ending
     }
 
     @Override
-public PlanSummary summary(KnownCluster known, PlanReport preview) {
-return NewClusterSummary.of(known, preview).orElseGet(() -> ClusterOperation.super.summary(known, preview));
-}
+    public PlanSummary summary(KnownCluster known, PlanReport preview) {
+        return NewClusterSummary.of(known, preview).orElseGet(() -> ClusterOperation.super.summary(known, preview));
+    }
 
-@Override
+    @Override
     public Risk risk(PlanReport preview) {
         return asShown(preview);
     }

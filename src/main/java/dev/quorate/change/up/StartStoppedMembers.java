@@ -1,8 +1,5 @@
 package dev.quorate.change.up;
 
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
@@ -24,6 +21,8 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanSummary;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -133,11 +132,11 @@ public record StartStoppedMembers(ClusterUp.Ending ending) implements ClusterOpe
     }
 
     @Override
-public PlanSummary summary(KnownCluster known, PlanReport preview) {
-return PlanSummary.of("start the stopped members with the files that they have", Listed.ALL);
-}
+    public PlanSummary summary(KnownCluster known, PlanReport preview) {
+        return PlanSummary.of("start the stopped members with the files that they have", Listed.ALL);
+    }
 
-@Override
+    @Override
     public Risk risk(PlanReport preview) {
         return new Risk.Disruption("the stopped members will be started with the files that they have");
     }

@@ -1,22 +1,20 @@
 package dev.quorate.change.view;
 
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.environment.UserHome;
 import dev.quorate.cluster.home.ClusterChoice;
-import dev.quorate.kernel.output.Report;
-import dev.quorate.kernel.command.Invocation;
-import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.session.health.ClusterState;
-import dev.quorate.kernel.output.Visible;
-import dev.quorate.model.spec.file.FileEdits;
-import dev.quorate.cluster.node.MemberRuntime;
-import dev.quorate.kernel.plan.StepDescription;
-import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.Report;
+import dev.quorate.kernel.plan.StepDescription;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.health.ClusterState;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Says which cluster a plan is for, and which file it was made from.
@@ -27,43 +25,76 @@ import java.util.List;
  */
 public record PlanHeading(String command, String name, String target, Optional<KnownCluster> known) {
 
-public static PlanHeading of(String command, KnownCluster cluster) {
-ClusterSpec spec = cluster.spec();
-EtcdVersion wanted = spec.etcd().version();
-String before = cluster.lastComplete().map(applied -> applied.etcd().version()).filter(version -> !version.equals(wanted)).map(version -> version + " -> ").orElse("");
-String where = MemberRuntime.of(spec).site().location(spec).map("\n"::concat)
-.orElseGet(() -> ", on " + StepDescription.list(spec.members().stream().map(NodeSpec::address).toList()));
-return new PlanHeading(command, cluster.name(), "etcd " + before + wanted + where, Optional.of(cluster));
-}
+    public static PlanHeading of(String command, KnownCluster cluster) {
+        ClusterSpec spec = cluster.spec();
+        EtcdVersion wanted = spec.etcd().version();
+        String before = cluster.lastComplete()
+                .map(applied -> applied.etcd().version())
+                .filter(version -> !version.equals(wanted))
+                .map(version -> version + " -> ")
+                .orElse("");
+        String where = MemberRuntime.of(spec)
+                .site()
+                .location(spec)
+                .map("\n"::concat)
+                .orElseGet(() -> ", on "
+                        + StepDescription.list(
+                                spec.members().stream().map(NodeSpec::address).toList()));
+        return new PlanHeading(command, cluster.name(), "etcd " + before + wanted + where, Optional.of(cluster));
+    }
 
-/** For an operation that reads no cluster file. */
-public static PlanHeading of(String command, String name, ClusterState state) {
-String versions = StepDescription.list(state.versions().keySet().stream().map(EtcdVersion::toString).toList());
-String endpoints = StepDescription.list(state.members().stream().flatMap(member -> member.endpoint().stream()).map(Endpoint::authority).toList());
-return new PlanHeading(command, name, (versions.isEmpty() ? "" : "etcd " + versions + ", ") + "at " + endpoints, Optional.empty());
-}
+    /** For an operation that reads no cluster file. */
+    public static PlanHeading of(String command, String name, ClusterState state) {
+        String versions = StepDescription.list(
+                state.versions().keySet().stream().map(EtcdVersion::toString).toList());
+        String endpoints = StepDescription.list(state.members().stream()
+                .flatMap(member -> member.endpoint().stream())
+                .map(Endpoint::authority)
+                .toList());
+        return new PlanHeading(
+                command,
+                name,
+                (versions.isEmpty() ? "" : "etcd " + versions + ", ") + "at " + endpoints,
+                Optional.empty());
+    }
 
-/** @param goal empty if the command says it */
-public Report report(String goal, Invocation invocation) {
-return Report.of((invocation.inner() ? "Repair: " : "Plan: ") + (goal.isEmpty() ? command : "%s (%s)".formatted(goal, command)))
-.row("Cluster", name + ", " + target)
-.row("File", known.map(cluster -> file(cluster, invocation)).orElse(""));
-}
+    /** @param goal empty if the command says it */
+    public Report report(String goal, Invocation invocation) {
+        return Report.of((invocation.inner() ? "Repair: " : "Plan: ")
+                        + (goal.isEmpty() ? command : "%s (%s)".formatted(goal, command)))
+                .row("Cluster", name + ", " + target)
+                .row("File", known.map(cluster -> file(cluster, invocation)).orElse(""));
+    }
 
-private String file(KnownCluster cluster, Invocation invocation) {
-Path file = cluster.document().file().toAbsolutePath().normalize();
-if (!file.equals(cluster.clusterDirectory().file().toAbsolutePath().normalize())) { return file.toString(); }
-boolean canChoose = !invocation.inner() && invocation.command().flags().contains(ClusterChoice.FILE);
-return shown(file) + (canChoose ? " (the stored copy; --file reads another)" : " (the stored copy)");
-}
+    private String file(KnownCluster cluster, Invocation invocation) {
+        Path file = absolute(cluster.document().file());
+        if (!isStored(cluster)) {
+            return file.toString();
+        }
+        boolean canChoose = !invocation.inner() && invocation.command().flags().contains(ClusterChoice.FILE);
+        return shown(file) + (canChoose ? " (the stored copy; --file reads another)" : " (the stored copy)");
+    }
 
-/** Shortens only what is in the cluster's directory: any other path may be on a host. */
-String shown(Path path) {
-Path home = UserHome.ofThisProcess();
-boolean local = known.map(cluster -> cluster.clusterDirectory().file().getParent()).filter(path::startsWith).isPresent();
-return local && path.startsWith(home) ? "~/" + home.relativize(path) : path.toString();
-}
+    private static boolean isStored(KnownCluster cluster) {
+        return absolute(cluster.document().file())
+                .equals(absolute(cluster.clusterDirectory().file()));
+    }
 
-/** The operator's edits of the file that the plan applies, as removed and added lines. */
-public List<String> edits() { return known.map(cluster -> cluster.draft().takenLines()).orElse(List.of()); }
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
+    }
+
+    /** Shortens only what is in the cluster's directory: any other path may be on a host. */
+    String shown(Path path) {
+        Path home = UserHome.ofThisProcess();
+        boolean local = known.map(cluster -> cluster.clusterDirectory().file().getParent())
+                .filter(path::startsWith)
+                .isPresent();
+        return local && path.startsWith(home) ? "~/" + home.relativize(path) : path.toString();
+    }
+
+    /** The operator's edits of the file that the plan applies, as removed and added lines. */
+    public List<String> edits() {
+        return known.map(cluster -> cluster.draft().takenLines()).orElse(List.of());
+    }
 }

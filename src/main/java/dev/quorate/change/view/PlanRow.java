@@ -98,8 +98,6 @@ record PlanRow(StepLabel label, State state, String why, String reason, List<Cha
                 && !StepDescription.of(step()).is(StepDescription.Option.CERTAIN);
     }
 
-    
-
     PlanRow with(List<Change> otherChanges) {
         return new PlanRow(label, state, why, reason, otherChanges);
     }

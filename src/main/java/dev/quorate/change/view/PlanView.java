@@ -200,10 +200,12 @@ public record PlanView(
     }
 
     /** How many steps it lists. */
-public int stepCount() { return AlikeRows.of(shownRows(), names, PlanRow::shownReason).size(); }
+    public int stepCount() {
+        return AlikeRows.of(shownRows(), names, PlanRow::shownReason).size();
+    }
 
-String summary() {
-int steps = stepCount();
+    String summary() {
+        int steps = stepCount();
         if (!report.obstacles().none()) {
             return "The plan cannot run completely until the problems above are fixed.";
         }

@@ -44,13 +44,14 @@ public final class ProgressLine implements PlanListener, AutoCloseable {
     private Instant start = Instant.EPOCH;
 
     private boolean brief;
-private boolean verdictFollows;
-private PlanReport shown = PlanReport.NOTHING;
+    private boolean verdictFollows;
+    private PlanReport shown = PlanReport.NOTHING;
 
-/** @param hasVerdict whether the command states the result itself */
-public ProgressLine(Invocation invocation, Clock clock, boolean hasVerdict) { this(invocation::note, invocation.statusRow(), PlanDetail.NORMAL.orDebug(invocation.debug()), clock);
-brief = invocation.brief();
-verdictFollows = brief && (hasVerdict || invocation.inner());
+    /** @param hasVerdict whether the command states the result itself */
+    public ProgressLine(Invocation invocation, Clock clock, boolean hasVerdict) {
+        this(invocation::note, invocation.statusRow(), PlanDetail.NORMAL.orDebug(invocation.debug()), clock);
+        brief = invocation.brief();
+        verdictFollows = brief && (hasVerdict || invocation.inner());
     }
 
     ProgressLine(Consumer<String> notes, Optional<Consumer<String>> row, PlanDetail detail, Clock clock) {
@@ -63,9 +64,11 @@ verdictFollows = brief && (hasVerdict || invocation.inner());
     }
 
     /** The operator has read {@code plan}, so a terminal does not repeat it. */
-public synchronized void follows(PlanReport plan) { shown = plan; }
+    public synchronized void follows(PlanReport plan) {
+        shown = plan;
+    }
 
-synchronized void redraw() {
+    synchronized void redraw() {
         if (drawing) {
             row.ifPresent(terminal -> terminal.accept(lines.withPercentage(activity())));
         }
@@ -119,7 +122,9 @@ synchronized void redraw() {
         applying.remove(outcome.step());
         if (row.isPresent() && outcome.changed()) {
             List<String> omitted = brief && shown.open() ? outcome.step().details() : List.of();
-outcome.step().notes().stream().filter(note -> !omitted.contains(note)).forEach(note -> notes.accept(outcome.step().target() + ": " + note));
+            outcome.step().notes().stream()
+                    .filter(note -> !omitted.contains(note))
+                    .forEach(note -> notes.accept(outcome.step().target() + ": " + note));
         } else {
             lines.stepFinished(outcome);
         }
@@ -133,17 +138,27 @@ outcome.step().notes().stream().filter(note -> !omitted.contains(note)).forEach(
 
     @Override
     public void stageFinished(Stage stage, List<StepOutcome> outcomes, Duration took) {
-        lines.stageFinished(stage, brief ? outcomes.stream().map(this::withNewWarnings).toList() : outcomes, took); }
+        lines.stageFinished(
+                stage, brief ? outcomes.stream().map(this::withNewWarnings).toList() : outcomes, took);
+    }
 
-private synchronized StepOutcome withNewWarnings(StepOutcome outcome) {
-return outcome.withoutWarnings(outcome.step().details()).withoutWarnings(shown.outcomes().stream()
-.filter(earlier -> earlier.step().target().equals(outcome.step().target())).flatMap(earlier -> earlier.warnings().stream()).toList());
-}
+    private synchronized StepOutcome withNewWarnings(StepOutcome outcome) {
+        return outcome.withoutWarnings(outcome.step().details())
+                .withoutWarnings(shown.outcomes().stream()
+                        .filter(earlier ->
+                                earlier.step().target().equals(outcome.step().target()))
+                        .flatMap(earlier -> earlier.warnings().stream())
+                        .toList());
+    }
 
     @Override
     public void planFinished(PlanReport report, Duration took) {
         erase();
-        if (verdictFollows && report.changes() > 0) { lines.reportSkipped(report); } else { lines.planFinished(report, took); }
+        if (verdictFollows && report.changes() > 0) {
+            lines.reportSkipped(report);
+        } else {
+            lines.planFinished(report, took);
+        }
     }
 
     @Override

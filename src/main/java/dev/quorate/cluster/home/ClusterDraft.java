@@ -142,12 +142,14 @@ public record ClusterDraft(KnownCluster cluster) {
     }
 
     /** The old and the new value of each setting that is {@link #taken}. */
-public List<String> takenLines() {
-List<SettingPath> taken = taken();
-return taken.isEmpty() ? List.of() : edits().lines(taken).stream().map(Visible::line).toList();
-}
+    public List<String> takenLines() {
+        List<SettingPath> taken = taken();
+        return taken.isEmpty()
+                ? List.of()
+                : edits().lines(taken).stream().map(Visible::line).toList();
+    }
 
-/** What the operator is told before a plan. */
+    /** What the operator is told before a plan. */
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (!taken().isEmpty()) {

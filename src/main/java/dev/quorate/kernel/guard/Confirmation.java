@@ -1,6 +1,5 @@
 package dev.quorate.kernel.guard;
 
-import java.util.function.Supplier;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
@@ -15,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /**
  * Asks the operator to confirm a change. {@code --yes} confirms without a question. Without a terminal to ask on, the
@@ -23,7 +23,7 @@ import java.util.concurrent.TimeoutException;
 public record Confirmation(Invocation invocation) {
 
     private static final String PLAN_REFUSED = "the plan was not run";
-private static final Duration TO_RELEASE_TERMINAL = Duration.ofMillis(500);
+    private static final Duration TO_RELEASE_TERMINAL = Duration.ofMillis(500);
 
     /**
      * Returns when the operator agrees.
@@ -44,10 +44,12 @@ private static final Duration TO_RELEASE_TERMINAL = Duration.ofMillis(500);
      */
     public void offering(Runnable details, Risk risk) {
         of(risk, PLAN_REFUSED, Optional.of(details), () -> stateAndAsk(risk));
-}
+    }
 
-/** Like {@link #offering}, if the summary above the question has stated the risk. */
-public void belowSummary(Runnable details, Risk risk) { of(risk, PLAN_REFUSED, Optional.of(details), () -> ask(risk)); }
+    /** Like {@link #offering}, if the summary above the question has stated the risk. */
+    public void belowSummary(Runnable details, Risk risk) {
+        of(risk, PLAN_REFUSED, Optional.of(details), () -> ask(risk));
+    }
 
     private void of(Risk risk, String refusal, Optional<Runnable> details, Supplier<String> question) {
         if (invocation.assumeYes()) {
@@ -97,10 +99,10 @@ public void belowSummary(Runnable details, Risk risk) { of(risk, PLAN_REFUSED, O
             invocation.note(risk.consequence());
         }
         return ask(risk);
-}
+    }
 
-private String ask(Risk risk) {
-String question = switch (risk) {
+    private String ask(Risk risk) {
+        String question = switch (risk) {
             case Risk.Disruption _ -> "Continue? (yes/no) ";
             case Risk.Loss loss -> "Type the name '" + loss.name() + "' to continue: ";
         };

@@ -92,9 +92,9 @@ public sealed interface Change {
     record LosingChange(String text) implements Change {}
 
     /** Says that the step cannot be taken back, which even the summary of a plan shows. */
-record IrreversibleChange(String text) implements Change {}
+    record IrreversibleChange(String text) implements Change {}
 
-/** A risk of the step, which even the summary of a plan shows. */
+    /** A risk of the step, which even the summary of a plan shows. */
     record WarningChange(String warning) implements Change {
 
         @Override

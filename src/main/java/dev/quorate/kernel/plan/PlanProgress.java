@@ -138,11 +138,11 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
             lines.accept(report.plan().name() + ": nothing was changed");
         }
         reportSkipped(report);
-}
+    }
 
-/** Names the targets that were left out, if any. */
-public void reportSkipped(PlanReport report) {
-if (!leftOut.isEmpty()) {
+    /** Names the targets that were left out, if any. */
+    public void reportSkipped(PlanReport report) {
+        if (!leftOut.isEmpty()) {
             lines.accept("%s: skipped %s".formatted(report.plan().name(), StepDescription.list(leftOut)));
         }
     }

@@ -1,7 +1,7 @@
 package dev.quorate.kernel.plan;
 
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What an operation says about its plan at a terminal, besides what the steps have found. It is no part of the plan's hash.
@@ -11,31 +11,56 @@ import java.util.List;
  */
 public record PlanSummary(String goal, Listed listed, List<Statement> statements) {
 
-/** For a plan whose steps say it all. */
-public static final PlanSummary STEPS = of("", Listed.ALL);
+    /** For a plan whose steps say it all. */
+    public static final PlanSummary STEPS = of("", Listed.ALL);
 
-/** Which of the steps that change something are listed. */
-public enum Listed { ALL,
-/** Those that install a member. */
-SETUP, NONE }
+    /** Which of the steps that change something are listed. */
+    public enum Listed {
+        ALL,
+        /** Those that install a member. */
+        SETUP,
+        NONE
+    }
 
-/** The labels of the rows, in the order in which they are shown. */
-public enum Topic { CREATES, CHANGES, EFFECT, LOSES, KEEPS, CLIENTS, WARNING }
+    /** The labels of the rows, in the order in which they are shown. */
+    public enum Topic {
+        CREATES,
+        CHANGES,
+        EFFECT,
+        LOSES,
+        KEEPS,
+        CLIENTS,
+        WARNING
+    }
 
-/** The text of one row. */
-public record Statement(Topic topic, String text) {}
+    /** The text of one row. */
+    public record Statement(Topic topic, String text) {}
 
-public PlanSummary { statements = List.copyOf(statements); }
+    public PlanSummary {
+        statements = List.copyOf(statements);
+    }
 
-public static PlanSummary of(String goal, Listed listed) { return new PlanSummary(goal, listed, List.of()); }
+    public static PlanSummary of(String goal, Listed listed) {
+        return new PlanSummary(goal, listed, List.of());
+    }
 
-public PlanSummary with(Topic topic, String text) { return with(topic, List.of(text)); }
+    public PlanSummary with(Topic topic, String text) {
+        return with(topic, List.of(text));
+    }
 
-public PlanSummary with(Topic topic, List<String> texts) {
-return new PlanSummary(goal, listed, Stream.concat(statements.stream(), texts.stream().map(text -> new Statement(topic, text))).toList());
-}
+    public PlanSummary with(Topic topic, List<String> texts) {
+        return new PlanSummary(
+                goal,
+                listed,
+                Stream.concat(statements.stream(), texts.stream().map(text -> new Statement(topic, text)))
+                        .toList());
+    }
 
-public List<String> about(Topic topic) {
-return statements.stream().filter(statement -> statement.topic() == topic).map(Statement::text).distinct().toList();
-}
+    public List<String> about(Topic topic) {
+        return statements.stream()
+                .filter(statement -> statement.topic() == topic)
+                .map(Statement::text)
+                .distinct()
+                .toList();
+    }
 }

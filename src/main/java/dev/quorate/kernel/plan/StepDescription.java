@@ -32,10 +32,10 @@ public record StepDescription(Set<Option> options, String action, String failedA
         /** The step is always needed after the steps before it, even if a dry run cannot inspect it yet. */
         CERTAIN,
         /** The step only confirms the result, so the summary of a plan omits it. */
-PROOF,
-/** The warnings of the step are about clients. */
-CLIENTS,
-/** The reason for the step is obvious. */
+        PROOF,
+        /** The warnings of the step are about clients. */
+        CLIENTS,
+        /** The reason for the step is obvious. */
         NO_REASON
     }
 

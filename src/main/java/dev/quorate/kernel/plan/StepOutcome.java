@@ -1,10 +1,10 @@
 package dev.quorate.kernel.plan;
 
-import java.util.Collection;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Hint;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,20 +47,30 @@ public record StepOutcome(
     }
 
     /** What its first inspection has found to change. */
-public List<Change> changes() {
-return switch (before) { case StepState.Needed needed -> needed.changes(); case StepState.UnknownUntil later -> later.changes(); case StepState.Done _, StepState.Blocked _ -> List.of(); };
-}
+    public List<Change> changes() {
+        return switch (before) {
+            case StepState.Needed needed -> needed.changes();
+            case StepState.UnknownUntil later -> later.changes();
+            case StepState.Done _, StepState.Blocked _ -> List.of();
+        };
+    }
 
-/** The warnings of its first inspection. */
-public List<String> warnings() { return before instanceof StepState.Done done ? done.warnings() : List.of(); }
+    /** The warnings of its first inspection. */
+    public List<String> warnings() {
+        return before instanceof StepState.Done done ? done.warnings() : List.of();
+    }
 
-public StepOutcome withoutWarnings(Collection<String> omitted) {
-if (!(before instanceof StepState.Done done)) { return this; }
-List<String> left = done.warnings().stream().filter(warning -> !omitted.contains(warning)).toList();
-return new StepOutcome(step, new StepState.Done(done.found(), left, done.differs()), changed, failure, took);
-}
+    public StepOutcome withoutWarnings(Collection<String> omitted) {
+        if (!(before instanceof StepState.Done done)) {
+            return this;
+        }
+        List<String> left = done.warnings().stream()
+                .filter(warning -> !omitted.contains(warning))
+                .toList();
+        return new StepOutcome(step, new StepState.Done(done.found(), left, done.differs()), changed, failure, took);
+    }
 
-/** The warnings of {@code outcomes}, each once, after the targets that it concerns: {@code etcd1, etcd2: text}. */
+    /** The warnings of {@code outcomes}, each once, after the targets that it concerns: {@code etcd1, etcd2: text}. */
     public static List<String> warnings(List<StepOutcome> outcomes) {
         Map<String, Set<String>> targets = new LinkedHashMap<>();
         for (StepOutcome outcome : outcomes) {

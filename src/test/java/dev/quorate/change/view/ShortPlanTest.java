@@ -1,15 +1,10 @@
 package dev.quorate.change.view;
 
-import java.time.Duration;
-import dev.quorate.change.kubernetes.ApiServers;
-import dev.quorate.change.recovery.clients.PresentState;
-import dev.quorate.change.recovery.clients.ClientWarnings;
-import java.util.Optional;
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.change.kubernetes.ApiServers;
+import dev.quorate.change.recovery.clients.ClientWarnings;
+import dev.quorate.change.recovery.clients.PresentState;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.output.Folding;
@@ -23,6 +18,9 @@ import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.PlanRunner;
+import dev.quorate.kernel.plan.PlanSummary;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
@@ -33,7 +31,9 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -55,9 +55,11 @@ class ShortPlanTest {
         }
 
         @Override
-public List<String> details() { return ClientWarnings.precautions(); }
+        public List<String> details() {
+            return ClientWarnings.precautions();
+        }
 
-@Override
+        @Override
         public void apply() {
             throw new AssertionError("a preview only looks");
         }
@@ -78,55 +80,69 @@ public List<String> details() { return ClientWarnings.precautions(); }
                         Change.added("a=2"),
                         new Change.WarningChange("slow")));
 
-assertThat(shown(plan, PlanSummary.of("rebuild etcd1", Listed.SETUP).with(Topic.LOSES, "its writes"))).containsExactly(
-"Plan: rebuild etcd1 (member replace)",
-"  Cluster  prod, etcd 3.5.30, on 10.0.0.1",
-"  Changes  write the service file on etcd1:",
-"             - a=1",
-"             + a=2",
-"  Loses    its writes",
-"  Keeps    snapshot: /s.db",
-"  Warning  while etcd1 is out of service, another failure would stop the cluster",
-"           slow");
-}
+        assertThat(shown(plan, PlanSummary.of("rebuild etcd1", Listed.SETUP).with(Topic.LOSES, "its writes")))
+                .containsExactly(
+                        "Plan: rebuild etcd1 (member replace)",
+                        "  Cluster  prod, etcd 3.5.30, on 10.0.0.1",
+                        "  Changes  write the service file on etcd1:",
+                        "             - a=1",
+                        "             + a=2",
+                        "  Loses    its writes",
+                        "  Keeps    snapshot: /s.db",
+                        "  Warning  without etcd1, another failure would stop the cluster",
+                        "           slow");
+    }
 
-@Test
-void neverOmitsALossAWarningOrAnObstacle() {
-PlanView plan = plan(500,
-new Found("check host", "etcd2", StepState.done("", List.of("its disk is slow"))),
-needed("read surviving data", "prod", new Change.LosingChange("3 later writes")),
-needed("restart member", "etcd1", new Change.VotingChange("restart", 1, 2, 2), new Change.IrreversibleChange("no way back")),
-new Found("start member", "etcd3", StepState.blocked("it has no data", "replace it")));
+    @Test
+    void neverOmitsALossAWarningOrAnObstacle() {
+        PlanView plan = plan(
+                500,
+                new Found("check host", "etcd2", StepState.done("", List.of("its disk is slow"))),
+                needed("read surviving data", "prod", new Change.LosingChange("3 later writes")),
+                needed(
+                        "restart member",
+                        "etcd1",
+                        new Change.VotingChange("restart", 1, 2, 2),
+                        new Change.IrreversibleChange("no way back")),
+                new Found("start member", "etcd3", StepState.blocked("it has no data", "replace it")));
 
-assertThat(shown(plan, PlanSummary.of("", Listed.NONE))).hasSizeLessThan(10).contains(
-"cannot start etcd3: it has no data",
-"  Loses    3 later writes",
-"  Warning  while etcd1 is out of service, the cluster has NO QUORUM and cannot accept writes",
-"           no way back",
-"           etcd2: its disk is slow");
-}
+        assertThat(shown(plan, PlanSummary.of("", Listed.NONE)))
+                .hasSizeLessThan(10)
+                .contains(
+                        "cannot start etcd3: it has no data",
+                        "  Loses    3 later writes",
+                        "  Warning  without etcd1, the cluster has NO QUORUM and cannot accept writes",
+                        "           no way back",
+                        "           etcd2: its disk is slow");
+    }
 
-@Test
-void namesNoApplicationThatWasNotFound() {
-List<String> warnings = new ClientWarnings(Optional.empty(), Optional.empty(), PresentState.UNKNOWN, true).forNewCluster(new ApiServers());
-PlanView plan = plan(1, new Found("check applications", "prod", StepState.done("", warnings)));
+    @Test
+    void namesNoApplicationThatWasNotFound() {
+        List<String> warnings = new ClientWarnings(Optional.empty(), Optional.empty(), PresentState.UNKNOWN, true)
+                .forNewCluster(new ApiServers());
+        PlanView plan = plan(1, new Found("check applications", "prod", StepState.done("", warnings)));
 
-assertThat(shown(plan, PlanSummary.of("", Listed.NONE))).hasSize(3).last().asString().startsWith("  Clients  The keys could not be read");
-assertThat(written(plan, OutputFormat.SIMPLE)).contains("If Kubernetes", "If Patroni");
-}
+        assertThat(shown(plan, PlanSummary.of("", Listed.NONE)))
+                .hasSize(3)
+                .last()
+                .asString()
+                .startsWith("  Clients  The keys could not be read");
+        assertThat(written(plan, OutputFormat.SIMPLE)).contains("If Kubernetes", "If Patroni");
+    }
 
-@Test
-void aTerminalGetsOnlyTheWarningsThatThePlanHasNotShown() {
-FakeInvocation terminal = line(OutputFormat.AUTO).withBriefNotes();
-Step later = new Found("check host", "etcd2", StepState.done("", List.of("slow", "full")));
+    @Test
+    void aTerminalGetsOnlyTheWarningsThatThePlanHasNotShown() {
+        FakeInvocation terminal = line(OutputFormat.AUTO).withBriefNotes();
+        Step later = new Found("check host", "etcd2", StepState.done("", List.of("slow", "full")));
 
-try (var progress = new ProgressLine(terminal, Clock.systemUTC(), true)) {
-progress.follows(plan(1, new Found("check host", "etcd2", StepState.done("", List.of("slow")))).report());
-progress.stageFinished(Stage.of(later), plan(0, later).report().outcomes(), Duration.ZERO);
-}
+        try (var progress = new ProgressLine(terminal, Clock.systemUTC(), true)) {
+            progress.follows(plan(1, new Found("check host", "etcd2", StepState.done("", List.of("slow"))))
+                    .report());
+            progress.stageFinished(Stage.of(later), plan(0, later).report().outcomes(), Duration.ZERO);
+        }
 
-assertThat(terminal.notes()).containsExactly("warning: etcd2: full");
-}
+        assertThat(terminal.notes()).containsExactly("warning: etcd2: full");
+    }
 
     @Test
     void whatTheSummaryNeedsChangesNeitherTheHashNorTheJson() {
@@ -176,10 +192,12 @@ assertThat(terminal.notes()).containsExactly("warning: etcd2: full");
         return new FakeInvocation(Lines.bind(List.of(command), List.of("replace")), format);
     }
 
-private static List<String> shown(PlanView plan, PlanSummary summary) {
-var heading = new PlanHeading("member replace", "prod", "etcd 3.5.30, on 10.0.0.1", Optional.empty());
-return new ShortPlan(heading, plan).report(summary, line(OutputFormat.AUTO)).lines(false);
-}
+    private static List<String> shown(PlanView plan, PlanSummary summary) {
+        var heading = new PlanHeading("member replace", "prod", "etcd 3.5.30, on 10.0.0.1", Optional.empty());
+        return new ShortPlan(heading, plan)
+                .report(summary, line(OutputFormat.AUTO))
+                .lines(false);
+    }
 
     private static String written(View view, OutputFormat format) {
         var screen = new ByteArrayOutputStream();

@@ -22,14 +22,18 @@ public record ClientWarnings(
     public static final String RESTART_LOGINS =
             "restart all clients that log in with a password, because requests with a token from before the recovery can hang";
 
-private static final String UNREAD = "The keys could not be read yet, so it is unknown which applications are affected.";
+    private static final String UNREAD =
+            "The keys could not be read yet, so it is unknown which applications are affected.";
 
-/** The warnings about applications that were not found, but may be among keys that were not read. */
-public static List<String> precautions() { return List.of(KubernetesWarnings.ifFound(false), ifPatroni(true), ifPatroni(false)); }
+    /** The warnings about applications that were not found, but may be among keys that were not read. */
+    public static List<String> precautions() {
+        return List.of(KubernetesWarnings.ifFound(false), ifPatroni(true), ifPatroni(false));
+    }
 
-private static String ifPatroni(boolean pauses) {
-return PatroniAdvice.ifFound(pauses) + " Its settings go back in time too, so first copy its file patroni.dynamic.json.";
-}
+    private static String ifPatroni(boolean pauses) {
+        return PatroniAdvice.ifFound(pauses)
+                + " Its settings go back in time too, so first copy its file patroni.dynamic.json.";
+    }
 
     /**
      * For a recovery that makes a new cluster.
@@ -76,7 +80,7 @@ return PatroniAdvice.ifFound(pauses) + " Its settings go back in time too, so fi
             lines.addAll(PatroniSettingsWarnings.of(data.get().patroni(), present));
         } else {
             lines.add(pauses ? UNREAD : UNREAD + " Stop them first.");
-lines.add(ifPatroni(pauses));
+            lines.add(ifPatroni(pauses));
         }
         users.ifPresent(restored -> lines.addAll(UserChanges.lines(restored, present.cluster())));
         toRestart(data.map(ApplicationData::applications).orElse(List.of()), apiServers.names())

@@ -20,8 +20,7 @@ final class KubernetesWarnings {
     /** @param data empty if its keys were not read */
     static List<String> before(Optional<ApplicationData> data, PresentState present, ApiServers restarted) {
         if (data.isEmpty()) {
-            return List.of(
-                    ifFound(!restarted.names().isEmpty()));
+            return List.of(ifFound(!restarted.names().isEmpty()));
         }
         List<String> lines = new ArrayList<>();
         List<String> others = restarted.others(data.get().kubernetes().apiServers());
@@ -37,14 +36,13 @@ final class KubernetesWarnings {
     }
 
     /** @param seen whether an API server runs on the host of a member */
-static String ifFound(boolean seen) { return ("If Kubernetes uses this data, first stop %s yourself, and check that the EncryptionConfiguration still"
-                                    + " has the keys from the time of the data. It is unknown which keys the data needs.")
-                            .formatted(
-                                    !seen
-                                            ? "its API servers"
-                                            : "the API servers on other hosts"); }
+    static String ifFound(boolean seen) {
+        return ("If Kubernetes uses this data, first stop %s yourself, and check that the EncryptionConfiguration still"
+                        + " has the keys from the time of the data. It is unknown which keys the data needs.")
+                .formatted(!seen ? "its API servers" : "the API servers on other hosts");
+    }
 
-private static String stop(String which) {
+    private static String stop(String which) {
         return "First stop %s yourself. It caches the old data, and Quorate can stop only static pods on the hosts of members."
                 .formatted(which);
     }

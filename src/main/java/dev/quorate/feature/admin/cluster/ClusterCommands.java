@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.change.view.PlanHeading;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.Sha256;
@@ -15,6 +14,7 @@ import dev.quorate.change.up.ClusterUp;
 import dev.quorate.change.up.StartStoppedMembers;
 import dev.quorate.change.view.DriftView;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.change.view.PlanHeading;
 import dev.quorate.change.view.PlanView;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ContextGuard;
@@ -151,7 +151,9 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
 
     private void planOffline(Invocation invocation, KnownCluster cluster) throws InterruptedException {
         PlanReport report = new OfflinePlan(changes.operations().get().access().offline(cluster)).report();
-if (invocation.brief()) { invocation.tell(PlanHeading.of("cluster up", cluster).report("", invocation)); }
+        if (invocation.brief()) {
+            invocation.tell(PlanHeading.of("cluster up", cluster).report("", invocation));
+        }
         invocation.print(
                 PlanView.of(report, cluster.spec(), invocation.get(FULL) ? PlanDetail.FULL : PlanDetail.NORMAL));
         invocation.note("No host was contacted. This plan assumes empty hosts, and has no hash for --approve.");

@@ -1,10 +1,5 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.kernel.plan.StepDescription;
-import dev.quorate.kernel.plan.StepState;
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.journal.ChangeRecords;
@@ -23,7 +18,11 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanSummary;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.StepDescription;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
 import java.util.Optional;
@@ -116,12 +115,21 @@ record RestartMembers(Set<String> members, RestartRules rules, boolean resumed) 
     }
 
     @Override
-public PlanSummary summary(KnownCluster known, PlanReport preview) {
-List<String> open = preview.outcomes().stream().filter(outcome -> outcome.step().unwrapped() instanceof RestartMember && outcome.failure().isEmpty() && !(outcome.before() instanceof StepState.Done)).map(outcome -> outcome.step().target()).toList();
-return open.isEmpty() ? PlanSummary.STEPS : PlanSummary.of("restart " + StepDescription.inSentence(open) + (open.size() > 1 ? ", one at a time" : ""), Listed.NONE);
-}
+    public PlanSummary summary(KnownCluster known, PlanReport preview) {
+        List<String> open = preview.outcomes().stream()
+                .filter(outcome -> outcome.step().unwrapped() instanceof RestartMember
+                        && outcome.failure().isEmpty()
+                        && !(outcome.before() instanceof StepState.Done))
+                .map(outcome -> outcome.step().target())
+                .toList();
+        return open.isEmpty()
+                ? PlanSummary.STEPS
+                : PlanSummary.of(
+                        "restart " + StepDescription.inSentence(open) + (open.size() > 1 ? ", one at a time" : ""),
+                        Listed.NONE);
+    }
 
-@Override
+    @Override
     public Risk risk(PlanReport preview) {
         return ClusterUp.asShown(preview);
     }

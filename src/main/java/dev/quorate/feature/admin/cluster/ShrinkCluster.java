@@ -1,9 +1,5 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.kernel.output.ProperName;
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.change.membership.LeaveStages;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
@@ -19,8 +15,12 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.ProperName;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanSummary;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.pki.IssueMode;
 import dev.quorate.model.spec.ClusterSpec;
@@ -102,13 +102,16 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
     }
 
     @Override
-public PlanSummary summary(KnownCluster known, PlanReport preview) {
-int members = known.spec().members().size();
-return PlanSummary.of("remove %s permanently".formatted(ProperName.of(member.name())), Listed.SETUP)
-.with(Topic.CHANGES, "members: %d -> %d; etcd is removed from %s, and its data is moved aside".formatted(members, members - 1, member.address()));
-}
+    public PlanSummary summary(KnownCluster known, PlanReport preview) {
+        int members = known.spec().members().size();
+        return PlanSummary.of("remove %s permanently".formatted(ProperName.of(member.name())), Listed.SETUP)
+                .with(
+                        Topic.CHANGES,
+                        "members: %d -> %d; etcd is removed from %s, and its data is moved aside"
+                                .formatted(members, members - 1, member.address()));
+    }
 
-@Override
+    @Override
     public Risk risk(PlanReport preview) {
         return new Risk.Loss(
                 member.name() + " will be permanently removed from the cluster, and its data will be moved aside",

@@ -46,9 +46,9 @@ final class DefragmentMember implements Step {
     private final RunningCluster cluster;
     private final DefragPolicy policy;
     private final BooleanSupplier compacted;
-private final boolean followsCompaction;
+    private final boolean followsCompaction;
     private Optional<String> done = Optional.empty();
-private Optional<MemberSpace> inspected = Optional.empty();
+    private Optional<MemberSpace> inspected = Optional.empty();
 
     /** @param compacted whether the free space is final, because no compaction is still to run before this step */
     DefragmentMember(String member, RunningCluster cluster, DefragPolicy policy, BooleanSupplier compacted) {
@@ -56,7 +56,7 @@ private Optional<MemberSpace> inspected = Optional.empty();
         this.cluster = cluster;
         this.policy = policy;
         this.compacted = compacted;
-this.followsCompaction = !compacted.getAsBoolean();
+        this.followsCompaction = !compacted.getAsBoolean();
     }
 
     @Override
@@ -98,18 +98,20 @@ this.followsCompaction = !compacted.getAsBoolean();
             return obstacle.get();
         }
         inspected = space;
-List<Change> changes = changes(state, self.get());
+        List<Change> changes = changes(state, self.get());
         return compacted.getAsBoolean()
                 ? StepState.needed(space.get().text() + "; will take " + about(space.get()) + disk(disk), changes)
                 : new StepState.UnknownUntil(CompactHistory.TITLE, "", changes);
     }
 
     /** The sizes that the last inspection has found. */
-Optional<String> forecast() {
-return inspected.map(space -> "%s: %s -> about %s, in %s".formatted(member, MemberSpace.sizeText(space.size()), MemberSpace.sizeText(space.used()), about(space)));
-}
+    Optional<String> forecast() {
+        return inspected.map(space -> "%s: %s -> about %s, in %s"
+                .formatted(
+                        member, MemberSpace.sizeText(space.size()), MemberSpace.sizeText(space.used()), about(space)));
+    }
 
-private static String about(MemberSpace space) {
+    private static String about(MemberSpace space) {
         return "about %d s".formatted(space.estimate().toSeconds());
     }
 
@@ -213,10 +215,12 @@ private static String about(MemberSpace space) {
     }
 
     /** After a compaction, the command reports one size for all members. */
-@Override
-public List<String> details() { return followsCompaction ? notes() : List.of(); }
+    @Override
+    public List<String> details() {
+        return followsCompaction ? notes() : List.of();
+    }
 
-@Override
+    @Override
     public List<String> notes() {
         return done.stream().toList();
     }

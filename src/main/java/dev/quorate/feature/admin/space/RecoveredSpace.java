@@ -30,15 +30,25 @@ record RecoveredSpace(List<MemberSpace> before, List<MemberSpace> after) {
     }
 
     /** @param diagnosisFollows which says whether auto-compaction is missing */
-Report report(boolean diagnosisFollows) {
-Report report = Report.of("The database now uses %s (was %s), with all current keys.".formatted(MemberSpace.sizeText(largest(after).used()), MemberSpace.sizeText(largest(before).used())));
-if (isMostlyFull()) { return report.next("delete keys ('space' shows the largest) or increase quota-backend-bytes, or it will soon be full again"); }
-return diagnosisFollows ? report : report.next("set or lower auto-compaction-retention, or old revisions will fill the database again");
-}
+    Report report(boolean diagnosisFollows) {
+        Report report = Report.of("The database now uses %s (was %s), with all current keys."
+                .formatted(
+                        MemberSpace.sizeText(largest(after).used()),
+                        MemberSpace.sizeText(largest(before).used())));
+        if (isMostlyFull()) {
+            return report.next(
+                    "delete keys ('space' shows the largest) or increase quota-backend-bytes, or it will soon be full again");
+        }
+        return diagnosisFollows
+                ? report
+                : report.next("set or lower auto-compaction-retention, or old revisions will fill the database again");
+    }
 
-private boolean isMostlyFull() { return largest(after).full().filter(percent -> percent >= MUCH).isPresent(); }
+    private boolean isMostlyFull() {
+        return largest(after).full().filter(percent -> percent >= MUCH).isPresent();
+    }
 
-private static MemberSpace largest(List<MemberSpace> members) {
+    private static MemberSpace largest(List<MemberSpace> members) {
         return members.stream().max(Comparator.comparingLong(MemberSpace::used)).orElseThrow();
     }
 }

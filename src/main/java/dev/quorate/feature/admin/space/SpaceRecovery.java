@@ -1,8 +1,5 @@
 package dev.quorate.feature.admin.space;
 
-import dev.quorate.kernel.plan.PlanSummary.Listed;
-import dev.quorate.kernel.plan.PlanSummary.Topic;
-import dev.quorate.kernel.plan.PlanSummary;
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -16,6 +13,9 @@ import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanSummary;
+import dev.quorate.kernel.plan.PlanSummary.Listed;
+import dev.quorate.kernel.plan.PlanSummary.Topic;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.StateDirectory;
@@ -80,10 +80,10 @@ record SpaceRecovery(
 
     private void tell(Invocation invocation, List<MemberSpace> before) throws InterruptedException {
         if (invocation.brief() && invocation.mayShorten()) {
-invocation.tell(new RecoveredSpace(before, survey.members(survey.state())).report(invocation.inner()));
-return;
-}
-SpaceReport report = survey.report();
+            invocation.tell(new RecoveredSpace(before, survey.members(survey.state())).report(invocation.inner()));
+            return;
+        }
+        SpaceReport report = survey.report();
         invocation.print(SpaceView.of(report, invocation));
         invocation.note("old revisions were removed; all current keys were kept");
         invocation.note(new RecoveredSpace(before, report.members()).text());
@@ -115,17 +115,25 @@ SpaceReport report = survey.report();
         }
 
         @Override
-public PlanSummary summary(PlanReport preview) {
-return PlanSummary.of("compact and defragment the databases", Listed.NONE)
-.with(Topic.LOSES, keep == 1 ? "all old revisions" : "all but the newest %d revisions".formatted(keep))
-.with(Topic.KEEPS, "all current keys" + (snapshot.isPresent() ? ", and a snapshot from before" : ""))
-.with(Topic.CLIENTS, "each member pauses in turn; a watch from an old revision must read its keys again");
-}
+        public PlanSummary summary(PlanReport preview) {
+            return PlanSummary.of("compact and defragment the databases", Listed.NONE)
+                    .with(
+                            Topic.LOSES,
+                            keep == 1 ? "all old revisions" : "all but the newest %d revisions".formatted(keep))
+                    .with(
+                            Topic.KEEPS,
+                            "all current keys" + (snapshot.isPresent() ? ", and a snapshot from before" : ""))
+                    .with(
+                            Topic.CLIENTS,
+                            "each member pauses in turn; a watch from an old revision must read its keys again");
+        }
 
-@Override
-public boolean hasVerdict() { return true; }
+        @Override
+        public boolean hasVerdict() {
+            return true;
+        }
 
-@Override
+        @Override
         public Risk risk(PlanReport preview) {
             return new Risk.Disruption(
                     "old revisions will be removed, and current keys will be kept; clients that watch from an"
