@@ -21,9 +21,9 @@ record ClientAdvice(VerifiedSnapshot snapshot, Optional<ApplicationData> content
     List<String> lines() {
         List<String> lines = new ArrayList<>(ClientWarnings.advice(applications(), restarted));
         if (snapshot.authentication()) {
+            lines.add(ClientWarnings.RESTART_LOGINS);
             lines.add("authentication is enabled, with the users and passwords from the restored data; if the"
                     + " root password is lost, set a new one with recover auth");
-            lines.add(ClientWarnings.RESTART_LOGINS);
         }
         return lines;
     }

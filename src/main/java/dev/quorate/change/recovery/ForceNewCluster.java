@@ -3,6 +3,7 @@ package dev.quorate.change.recovery;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.backup.salvage.BaseSnapshots;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
@@ -237,7 +238,9 @@ public final class ForceNewCluster implements RecoveryOperation {
                                         : lostWrites(left))
                         .with(Topic.LOSES, left.unused())
                         .with(Topic.KEEPS, best.kept())
-                        .with(Topic.WARNING, best.doubt().stream().toList()),
+                        .with(
+                                Topic.WARNING,
+                                best.data().startable() ? best.doubt().stream().toList() : List.of()),
                 known.spec());
     }
 
@@ -316,7 +319,9 @@ public final class ForceNewCluster implements RecoveryOperation {
 
     @Override
     public void done(Invocation invocation, KnownCluster known, PlanReport report) {
-        recovery.end(invocation, known, data.orElseThrow().saved(), !keepsWholeLog(report));
+        VerifiedSnapshot saved = data.orElseThrow().saved();
+        boolean complete = keepsWholeLog(report) && recovery.knowsNothingAfter(saved.revision());
+        recovery.end(invocation, known, saved, !complete);
         survivors.flatMap(Survivors::salvaged).ifPresent(loss -> invocation.note("warning: " + loss.headline()));
     }
 }

@@ -272,7 +272,7 @@ public final class Recovery {
     List<String> aboutKubernetes(Optional<ApplicationData> data) {
         List<String> lines = new ArrayList<>();
         if (!apiServers.names().isEmpty()) {
-            lines.add("the API server is ready on %s; if the cluster has other nodes, restart their kubelets"
+            lines.add("if the cluster has other nodes, restart their kubelets; the API server is ready on %s"
                     .formatted(String.join(", ", apiServers.names())));
         }
         data.ifPresent(known -> lines.addAll(otherApiServers.report(known, here.orElseThrow())));

@@ -60,7 +60,9 @@ class DamagedDataIT {
         write("first");
         cluster.close();
         Files.write(member("snap/db"), new byte[20_000]);
-        followAdvice("using only its log up to index");
+        assertThat(followAdvice("using only its log up to index"))
+                .contains("data up to revision")
+                .doesNotContain("later writes are lost");
 
         write("second");
         cluster.host("etcd1").services().stop("etcd");
@@ -70,7 +72,8 @@ class DamagedDataIT {
         cluster.close();
         Files.copy(older, member("snap/db"), StandardCopyOption.REPLACE_EXISTING);
         damageLogAt("second-3");
-        followAdvice("using only its database and its log up to index");
+        assertThat(followAdvice("using only its database and its log up to index"))
+                .contains("any later writes are lost");
     }
 
     @Test
@@ -315,7 +318,8 @@ class DamagedDataIT {
         }
     }
 
-    private void followAdvice(String source) {
+    /** Returns the notes of the repair. */
+    private String followAdvice(String source) {
         String said = program().runScript("recover").output();
         assertThat(said).contains("no member has usable files", "do: recover force-new-cluster", source);
 
@@ -323,6 +327,7 @@ class DamagedDataIT {
 
         assertThat(repaired.output()).as("%s", repaired.error()).contains("lab: healthy");
         assertThat(cluster.missing(keys)).isEmpty();
+        return repaired.errorText();
     }
 
     private Program program() {
