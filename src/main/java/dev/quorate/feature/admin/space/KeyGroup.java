@@ -34,6 +34,12 @@ record KeyGroup(KeyRange range, long count, long bytes, long rewritten, boolean 
                 range, count, Math.round(bytes * share), Math.round(rewritten * share), 2 * leased > some.size());
     }
 
+    /** With further keys, which stand only for themselves. */
+    KeyGroup with(List<KeyValue> others) {
+        KeyGroup more = of(range, others.size(), others);
+        return new KeyGroup(range, count + more.count, bytes + more.bytes, rewritten + more.rewritten, leased);
+    }
+
     private static long size(KeyValue key) {
         return (long) key.key().length() + key.value().length();
     }

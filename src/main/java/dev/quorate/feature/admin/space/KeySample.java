@@ -154,9 +154,9 @@ record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, O
             return groups.stream().limit(SHOWN).toList();
         }
 
-        /** About what all keys take in the database. */
+        /** About what all keys take in the database. A closer look at one prefix may have found more than the first at all of them. */
         long stored() {
-            return sum(parts(Bytes.EMPTY), KeyGroup::stored);
+            return Math.max(sum(parts(Bytes.EMPTY), KeyGroup::stored), sum(by(KeyGroup::stored), KeyGroup::stored));
         }
 
         /** The notable ones of {@code parts}, if a few directories or one key have half of the weight; otherwise none. */

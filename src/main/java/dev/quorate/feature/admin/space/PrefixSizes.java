@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.space;
 
+import java.util.Comparator;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.KeyValue;
@@ -20,6 +21,7 @@ record PrefixSizes(KeyPartition keys) {
 
     private static final int SMALL_BYTES = 10_000;
     private static final int MAX_AT_ONCE = 32;
+private static final int MAX_LISTED = 1_000;
 
     /** For the current keys that begin with {@code prefix}. */
     static PrefixSizes of(Keys keys, Bytes prefix) throws InterruptedException {
@@ -122,7 +124,20 @@ record PrefixSizes(KeyPartition keys) {
         if (count <= VALUES_OF_GROUP || group.bytes() > SMALL_BYTES * count) {
             return group;
         }
-        return KeyGroup.of(range, count, keys.first(range, SMALL_VALUES_OF_GROUP, false));
+        List<KeyValue> sample = keys.first(range, SMALL_VALUES_OF_GROUP, false);
+        List<KeyValue> busy = count > sample.size() && count <= MAX_LISTED ? busierThan(sample, range) : List.of();
+        return KeyGroup.of(range, count - busy.size(), sample).with(busy);
+    }
+
+    /** One key that is rewritten again and again can fill a database, and is unlike its neighbours. */
+    private List<KeyValue> busierThan(List<KeyValue> sample, KeyRange range) {
+        long usual = sample.stream().mapToLong(KeyValue::version).max().orElse(1);
+        return keys.first(range, MAX_LISTED, true).stream()
+                .filter(key -> key.version() > 2 * usual)
+                .sorted(Comparator.comparingLong(KeyValue::version).reversed())
+                .limit(VALUES_OF_GROUP)
+                .flatMap(key -> keys.first(KeyRange.single(key.key()), 1, false).stream())
+                .toList();
     }
 
     /**

@@ -59,6 +59,11 @@ record SpaceReport(
         return historyBytes(members, leases, keys.stored());
     }
 
+    /** The keys that the old revisions probably belong to. Empty if the sample explains too little of their size. */
+    Optional<KeyGroup> historySource() {
+        return historyBytes().flatMap(bytes -> keys.maxHistory().filter(group -> group.rewritten() >= bytes / 10));
+    }
+
     /** @param stored the approximate size of the current keys */
     static Optional<Long> historyBytes(List<MemberSpace> members, Optional<LeaseCount> leases, long stored) {
         long used = members.stream().mapToLong(MemberSpace::used).min().orElse(0);

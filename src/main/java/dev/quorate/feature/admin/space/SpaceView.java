@@ -61,8 +61,7 @@ record SpaceView(SpaceReport report, boolean atTerminal) implements View {
                 .ifPresent(leases -> fields.put("leases", leases.all()).put("leases_without_keys", leases.unused()));
         report.historyBytes().ifPresent(bytes -> {
             fields.put("estimated_history_bytes", bytes);
-            report.keys()
-                    .maxHistory()
+            report.historySource()
                     .ifPresent(
                             group -> fields.put("history_prefix", group.prefix().text()));
         });
@@ -92,7 +91,7 @@ record SpaceView(SpaceReport report, boolean atTerminal) implements View {
             report.keys().groups().forEach(group -> lines.add(line(group)));
         }
         if (!report.keys().rewritten().isEmpty()) {
-            lines.add("keys written most often since they were created:");
+            lines.add("keys written most often since they were created" + (atTerminal ? " (in a sample):" : ":"));
             report.keys().rewritten().forEach(key -> lines.add(line(key.key(), key.version() + " times")));
         }
         report.leases().filter(leases -> leases.all() > 0).ifPresent(leases -> lines.add(leases.text()));
@@ -104,8 +103,7 @@ record SpaceView(SpaceReport report, boolean atTerminal) implements View {
     }
 
     private String history(long bytes) {
-        String where = report.keys()
-                .maxHistory()
+        String where = report.historySource()
                 .map(group -> ", probably in " + Quoting.shown(group.prefix().unsafeArray()))
                 .orElse("");
         return "old revisions and deleted keys use about %s%s".formatted(ByteSize.text(bytes), where);

@@ -87,6 +87,15 @@ class WhatFillsIT {
     }
 
     @Test
+    void findsOneBusyKeyBehindManySmallOnes() {
+        IntStream.range(0, 150).forEach(number -> put("/app/" + number, 3));
+        IntStream.range(0, 3).forEach(_ -> put("/probe", 1));
+        IntStream.range(0, 20).forEach(_ -> put("/app/state", 100_000));
+
+        awaitSpace("old revisions and deleted keys use about [\\d.]+ MB, probably in /app/");
+    }
+
+    @Test
     void namesThePrefixWhoseDeletedKeysFillTheDatabase() {
         IntStream.range(0, 200).forEach(number -> put("/jobs/" + number, 8_000));
         program().run("del", "/jobs/", "--prefix", "--yes");
