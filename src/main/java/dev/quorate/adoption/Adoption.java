@@ -264,6 +264,11 @@ public record Adoption(ClusterSpec spec, List<String> remarks, boolean complete,
         return remarks;
     }
 
+    /** Whether no host has an etcd that runs, so that this serves a diagnosis, but must not become a cluster file. */
+    public boolean isGuess() {
+        return spec.members().stream().map(NodeSpec::sshHost).allMatch(uninspected::containsKey);
+    }
+
     /** The same cluster under another name. */
     public Adoption named(String name) {
         return new Adoption(spec.named(name), remarks, complete, uninspected);

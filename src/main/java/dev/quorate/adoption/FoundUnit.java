@@ -1,5 +1,8 @@
 package dev.quorate.adoption;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import dev.quorate.model.nodeconfig.DropIns;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
@@ -25,8 +28,9 @@ import java.util.regex.Pattern;
  * @param file the unit file itself, not its drop-ins
  * @param text the text of the unit and its drop-ins
  * @param files the text of the wrapper script and of the configuration files, as far as they have been read
- * @param process the etcd that the unit is running, if it has been looked for
+ * @param process the etcd that the unit is running, if it has been looked for; or its last one, if its files do not describe that
  * @param directory the working directory of etcd, if the host was asked for it
+ * @param onPath the program that a bare name stands for, if it was found
  */
 record FoundUnit(
         String name,
@@ -34,7 +38,7 @@ record FoundUnit(
         String text,
         Map<Path, String> files,
         Optional<EtcdProcess> process,
-        Optional<Path> directory) {
+        Optional<Path> directory, Optional<Path> onPath) {
 
     /** What {@code systemctl cat} writes above each file. */
     private static final Pattern HEADING = Pattern.compile("(?m)^# (/\\S+)$");
@@ -43,12 +47,15 @@ record FoundUnit(
 
     private static final Pattern CHANGE_OF_DIRECTORY = Pattern.compile("\\b(cd|pushd)\\s|--chdir");
 
+    private static final Pattern PATH = Pattern.compile("(?m)^[ \\t]*(?:export +)?PATH=[\"']?([^\\s\"';]+)");
+    private static final String SYSTEMD_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
     FoundUnit {
         files = Map.copyOf(files);
     }
 
     FoundUnit(String name, Path file, String text) {
-        this(name, file, text, Map.of(), Optional.empty(), Optional.empty());
+        this(name, file, text, Map.of(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** @param hostName the value for specifiers such as {@code %H}; empty if it is not known */
@@ -59,7 +66,10 @@ record FoundUnit(
     private static FoundUnit of(String name, String text) {
         Matcher heading = HEADING.matcher(text);
         Path file = heading.find() ? Path.of(heading.group(1)) : Path.of("/etc/systemd/system", name + ".service");
-        return new FoundUnit(name, file, text);
+        String owners = Arrays.stream(text.split("(?m)^(?=# /\\S+$)"))
+                .filter(part -> part.lines().limit(1).noneMatch(line -> HEADING.matcher(line).matches() && DropIns.isOwn(line)))
+                .collect(Collectors.joining());
+        return new FoundUnit(name, file, owners);
     }
 
     UnitFile parsed() {
@@ -68,15 +78,37 @@ record FoundUnit(
     }
 
     FoundUnit withFiles(Map<Path, String> texts) {
-        return new FoundUnit(name, file, text, texts, process, directory);
+        return new FoundUnit(name, file, text, texts, process, directory, onPath);
     }
 
     FoundUnit withProcess(Optional<EtcdProcess> running) {
-        return new FoundUnit(name, file, text, files, running, directory);
+        return new FoundUnit(name, file, text, files, running, directory, onPath);
     }
 
     FoundUnit withDirectory(Optional<Path> workingDirectory) {
-        return new FoundUnit(name, file, text, files, process, workingDirectory);
+        return new FoundUnit(name, file, text, files, process, workingDirectory, onPath);
+    }
+
+    FoundUnit withProgram(Optional<Path> program) {
+        return new FoundUnit(name, file, text, files, process, directory, program);
+    }
+
+    /** Where its program is searched for, in order; empty unless it is called by its bare name. */
+    List<Path> searchedPrograms() {
+        UnitFile unit = parsed();
+        if (!unit.startsEtcd() || unit.command().getFirst().contains("/")) {
+            return List.of();
+        }
+        String search = unit.environment().getOrDefault("PATH", SYSTEMD_PATH);
+        Matcher assigned = PATH.matcher(Stream.concat(unit.variableFiles().stream().map(path -> files.getOrDefault(path, "")), unit.script().stream()).collect(Collectors.joining("\n")));
+        while (assigned.find()) {
+            search = assigned.group(1).replaceFirst("\\$\\{?PATH}?", Matcher.quoteReplacement(search));
+        }
+        return Arrays.stream(search.split(":"))
+                .filter(entry -> entry.matches("/[\\w/.+@-]*"))
+                .map(entry -> Path.of(entry, "etcd"))
+                .distinct()
+                .toList();
     }
 
     /** For a {@code setting} that etcd does not get: refuses if systemd ignores its line, or if its file is missing. */
@@ -175,7 +207,7 @@ record FoundUnit(
         boolean plain = named.filter(
                         path -> path.isAbsolute() && !path.toString().contains("$"))
                 .isPresent();
-        return plain ? named : process.map(EtcdProcess::program).or(() -> named);
+        return plain ? named : process.map(EtcdProcess::program).or(() -> onPath).or(() -> named);
     }
 
     /** Whether only the host knows the working directory: the unit has no plain path for it, or a script changes it. */

@@ -1,5 +1,6 @@
 package dev.quorate.adoption;
 
+import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.LoopbackRule;
 import dev.quorate.adapter.etcd.Member;
@@ -66,6 +67,10 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
             return data.filter(found -> found.memberId() == entry.id()).isPresent();
         }
 
+        boolean hasNoKeys() {
+            return data.stream().allMatch(found -> found.database().isPresent() && found.revision() <= 1);
+        }
+
         boolean isAt(Member entry) {
             return entry.peerHosts().contains(reached.address());
         }
@@ -81,18 +86,27 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
      * @throws OperatorException if etcd is found on none of them
      */
     public Adoption adopt(String name, List<String> addresses) throws InterruptedException {
+        return adopt(name, addresses, false);
+    }
+
+    /** Like {@link #adopt}, for a diagnosis: it also succeeds if no host has an etcd binary that runs, with a guess at the version. */
+    public Adoption examine(String name, List<String> addresses) throws InterruptedException {
+        return adopt(name, addresses, true);
+    }
+
+    private Adoption adopt(String name, List<String> addresses, boolean mayGuess) throws InterruptedException {
         Map<String, OperatorException> failures = new ConcurrentSkipListMap<>();
         List<NodeSpec> given = unnamed(addresses);
         try {
             Optional<Adoption> containers = new ContainerAdopter(hosts, unit, ssh).adopt(name, given, failures);
-            return containers.isPresent() ? containers.get() : installed(name, given, failures);
+            return containers.isPresent() ? containers.get() : installed(name, given, failures, mayGuess);
         } catch (OperatorException e) {
             throw new FailedStarts(given.stream().map(hosts).toList(), unit).explain(e);
         }
     }
 
     /** @param failures has the hosts that could not be searched for containers; those that did not answer are not tried again */
-    private Adoption installed(String name, List<NodeSpec> given, Map<String, OperatorException> failures)
+    private Adoption installed(String name, List<NodeSpec> given, Map<String, OperatorException> failures, boolean mayGuess)
             throws InterruptedException {
         failures.values().removeIf(failure -> failure.failure().exitCode() == ExitCode.ERROR);
         SshSpec login = given.getFirst().ssh();
@@ -104,11 +118,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 .map(address -> NodeSpec.of(address, address).withSsh(login))
                 .toList();
         if (found.isEmpty()) {
-            OperatorException first = failures.values().iterator().next();
-            found.addAll(inspect(untried.apply(listedWithoutManifest(given, failures)), Optional.empty(), failures));
-            if (found.isEmpty()) {
-                throw first;
-            }
+            found.addAll(besideUnusable(given, untried, failures, mayGuess));
         }
         found.addAll(formerPeers(found, untried));
         List<NodeSpec> next;
@@ -171,7 +181,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         return result;
     }
 
-    /** The members that were added, but have no name in the list yet. One without data must have a known member as its peer. */
+    /** The members that were added, but have no name in the list yet. One without this cluster's data must have no keys, and a known member as its peer. */
     private List<Installed> unstarted(
             List<Installed> found,
             Function<Stream<String>, List<NodeSpec>> untried,
@@ -185,10 +195,8 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 .flatMap(member -> member.peerUrls().stream())
                 .toList();
         return inspect(untried.apply(addresses), mainUnit(found), failures).stream()
-                .filter(each -> each.data().isPresent()
-                        ? isOfCluster(each, found)
-                        : new FoundMembership(List.of(each))
-                                .configured().stream().anyMatch(peer -> peers.containsAll(peer.peerUrls())))
+                .filter(each -> isOfCluster(each, found) || (each.hasNoKeys()
+                        && new FoundMembership(List.of(each)).configured().stream().anyMatch(peer -> peers.containsAll(peer.peerUrls()))))
                 .toList();
     }
 
@@ -238,21 +246,51 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 .min(Comparator.comparing(name -> !name.equals(ServiceSpec.DEFAULT.name())));
     }
 
-    /** The members in the data of nodes that have lost their manifests. */
-    private Stream<String> listedWithoutManifest(List<NodeSpec> given, Map<String, OperatorException> failures)
+    /** If none of the {@code given} hosts can be understood, their data still leads to the other members. */
+    private List<Installed> besideUnusable(List<NodeSpec> given, Function<Stream<String>, List<NodeSpec>> untried, Map<String, OperatorException> failures, boolean mayGuess)
             throws InterruptedException {
+        OperatorException first = failures.values().iterator().next();
+        List<Installed> guessed = new ArrayList<>();
         List<DataDirectory> data = new ArrayList<>();
         for (NodeSpec node : given) {
-            Host host = hosts.apply(node);
-            if (Objects.requireNonNull(failures.get(node.address())).failure().exitCode() == ExitCode.INVALID_INPUT
-                    && host.files().stat(StaticPods.DIRECTORY).isPresent()) {
-                DataDirectories.on(host)
-                        .read(ConfigurationSpec.DEFAULT.dataDirectory())
-                        .ifPresent(data::add);
+            if (Objects.requireNonNull(failures.get(node.address())).failure().exitCode() == ExitCode.INVALID_INPUT) {
+                Optional<Installed> found = withoutProgram(node);
+                found.ifPresent(guessed::add);
+                (found.isPresent() ? found.get().data() : usualData(node)).ifPresent(data::add);
             }
         }
-        return Adopter.nodes(listed(data.stream()).findFirst().orElse(List.of()), Map.of()).stream()
-                .map(NodeSpec::address);
+        Stream<String> addresses = Adopter.nodes(listed(data.stream()).findFirst().orElse(List.of()), Map.of()).stream().map(NodeSpec::address);
+        List<Installed> peers = inspect(untried.apply(addresses), mainUnit(guessed), failures);
+        if (peers.isEmpty() && (guessed.isEmpty() || !mayGuess)) {
+            throw first;
+        }
+        return peers.isEmpty() ? guessed : peers;
+    }
+
+    /** The member with the cluster version of its data; empty if more is wrong than that its binary does not run. */
+    private Optional<Installed> withoutProgram(NodeSpec node) throws InterruptedException {
+        try {
+            Installed found = inspect(node, unit, EtcdSpec.DEFAULT.version());
+            Optional<EtcdVersion> stored = found.data().flatMap(DataDirectory::database).flatMap(database -> database.cluster().clusterVersion())
+                    .filter(version -> version.minor() > 0 && !found.member().isPod());
+            return stored.isPresent() ? Optional.of(inspect(node, unit, stored.get())) : Optional.empty();
+        } catch (OperatorException _) {
+            return Optional.empty(); // the failure of the first inspection is reported
+        }
+    }
+
+    /** A unit with its own name may belong to another cluster than the usual directories do. The second is Debian's. */
+    private Optional<DataDirectory> usualData(NodeSpec node) throws InterruptedException {
+        if (unit.filter(name -> !PodInspector.isKubelet(name)).isPresent()) {
+            return Optional.empty();
+        }
+        Path usual = ConfigurationSpec.DEFAULT.dataDirectory();
+        try {
+            Optional<DataDirectory> data = DataDirectories.on(hosts.apply(node)).read(usual);
+            return data.isPresent() ? data : DataDirectories.on(hosts.apply(node)).read(usual.resolve("default"));
+        } catch (OperatorException _) {
+            return Optional.empty(); // as above
+        }
     }
 
     /** The members that a pod knows nothing of, because it has lost its data, but that still have it in their own. */
@@ -355,7 +393,11 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 unit.isEmpty() && preferred.isPresent() && MemberInspector.isEnabled(host, preferred.get())
                         ? preferred
                         : unit;
-        EtcdVersion version = MemberInspector.version(host, chosen);
+        return inspect(node, chosen, MemberInspector.version(host, chosen));
+    }
+
+    private Installed inspect(NodeSpec node, Optional<String> chosen, EtcdVersion version) throws InterruptedException {
+        Host host = hosts.apply(node);
         FoundMember found = new MemberInspector(host, version).at(node, chosen);
         NodeSpec named = NodeSpec.of(found.setting(Setting.NAME).orElse("default"), node.address())
                 .withSsh(node.ssh());

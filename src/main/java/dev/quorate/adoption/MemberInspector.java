@@ -180,6 +180,27 @@ record MemberInspector(Host host, EtcdVersion version) {
      * @param member the name of the member, to choose among several processes
      */
     private Optional<FoundUnit> starter(Optional<String> named, Optional<String> member) throws InterruptedException {
+        Optional<FoundUnit> found = findUnit(named, member);
+        return found.isPresent() && found.get().process().isEmpty() && hasOpaqueScript(found.get())
+                ? Optional.of(found.get().withProcess(EtcdProcess.lastOf(host, found.get().name())))
+                : found;
+    }
+
+    /** Whether only running its script would show which etcd it starts, with which name, data and addresses. */
+    private boolean hasOpaqueScript(FoundUnit unit) {
+        if (unit.parsed().script().filter(text -> text.startsWith("#!")).isEmpty() || unit.parsed().keeper().isPresent()) {
+            return false;
+        }
+        if (!unit.parsed().startsEtcd() || unit.program().filter(Path::isAbsolute).isEmpty()) {
+            return true;
+        }
+        NodeSettings written = settings(unit).settings();
+        return Stream.of(Setting.NAME, Setting.DATA_DIR, Setting.LISTEN_PEER_URLS, Setting.ADVERTISE_CLIENT_URLS)
+                .flatMap(setting -> written.get(setting).stream())
+                .anyMatch(value -> value.matches(".*[$`].*"));
+    }
+
+    private Optional<FoundUnit> findUnit(Optional<String> named, Optional<String> member) throws InterruptedException {
         if (named.filter(PodInspector::isKubelet).isPresent()) {
             return Optional.empty();
         }
@@ -286,8 +307,15 @@ record MemberInspector(Host host, EtcdVersion version) {
         if (yaml.isPresent()) {
             read(yaml.get(), files);
         }
-        unit = unit.withFiles(files);
-        return unit.hidesDirectory() ? unit.withDirectory(WorkingDirectory.of(host, unit.name() + ".service")) : unit;
+        unit = withProgram(unit.withFiles(files));
+return unit.hidesDirectory() ? unit.withDirectory(WorkingDirectory.of(host, unit.name() + ".service")) : unit;
+    }
+
+    private FoundUnit withProgram(FoundUnit unit) throws InterruptedException {
+        List<Path> searched = unit.searchedPrograms();
+        return searched.isEmpty()
+                ? unit
+                : unit.withProgram(searched.stream().filter(host.files().stats(searched)::containsKey).findFirst());
     }
 
     private void read(Path path, Map<Path, String> files) throws InterruptedException {

@@ -1,5 +1,8 @@
 package dev.quorate.adoption;
 
+import dev.quorate.model.nodeconfig.ConfigurationReader;
+import dev.quorate.model.nodeconfig.FoundSettings;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -57,6 +60,35 @@ class FoundUnitTest {
 
         assertThatThrownBy(() -> unit.requireNotIgnored(Setting.DATA_DIR, "h"))
                 .hasMessageContaining("/e on h is written in YAML");
+    }
+
+    @Test
+    void searchesForABareProgramWhereItsScriptWould() {
+        assertThat(script("PATH=/opt/etcd:$PATH\nexec etcd").searchedPrograms()).startsWith(Path.of("/opt/etcd/etcd")).contains(Path.of("/usr/local/bin/etcd"));
+        assertThat(script("/bin/etcd").searchedPrograms()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$(paste -sd, /n)", "`paste -sd, /n`", "$(echo $(cat /n) | paste -sd,)"})
+    void takesNoFlagOfAnotherProgramForOneOfEtcd(String computed) {
+        FoundUnit unit = script("P=" + computed + "\netcd --initial-cluster $P --max-wals $P --name a");
+
+        FoundSettings found = new ConfigurationReader(_ -> Optional.empty()).unit("etcd", unit.parsed());
+
+        assertThat(found.faults()).isEmpty();
+        assertThat(found.member()).contains("a");
+    }
+
+    @Test
+    void theDropInForTheBootOrderIsNoPartOfItsSettings() {
+        FoundUnit unit = FoundUnit.of("etcd", "# /etcd.service\n[Service]\nRestart=no\n# /d/quorate-boot.conf\n[Service]\nRestart=always\n# /d/z.conf\n[Service]\nUser=e\n", "");
+
+        assertThat(unit.service("Restart")).contains("no");
+        assertThat(unit.user()).isEqualTo("e");
+    }
+
+    private static FoundUnit script(String text) {
+        return FoundUnit.of("etcd", "[Service]\nExecStart=/start\n", "").withFiles(Map.of(Path.of("/start"), text));
     }
 
     private static FoundUnit unit(String end) {

@@ -1,5 +1,6 @@
 package dev.quorate.cluster.definition;
 
+import dev.quorate.model.nodeconfig.DropIns;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.HostQueries;
@@ -73,7 +74,7 @@ public record MemberSources(NodeLayout layout, MemberTexts texts, Map<Path, Char
     private static List<Path> dropIns(List<String> paths) {
         Map<String, Path> byName = new TreeMap<>();
         paths.stream()
-                .filter(path -> path.contains(".service.d/") && !StartGuard.isDropIn(path))
+                .filter(path -> path.contains(".service.d/") && !DropIns.isOwn(path))
                 .forEach(path -> byName.putIfAbsent(path.substring(path.lastIndexOf('/')), Path.of(path)));
         return List.copyOf(byName.values());
     }

@@ -36,10 +36,7 @@ public record StartGuard(Node node) {
      */
     public record Presence(boolean hasLog, List<Path> founding, boolean lacksDropIn) {}
 
-    /** Whether {@code path} is the drop-in of any member. */
-    public static boolean isDropIn(String path) {
-        return path.endsWith("/" + DROP_IN);
-    }
+    
 
     public Path dropIn() {
         return node.definition().additions().resolve(DROP_IN);

@@ -102,7 +102,7 @@ public record UnknownCluster(
         try (ClusterHosts.Hosts open =
                 connections.open(ClusterSpec.of(name, given).withSsh(ssh))) {
             Function<NodeSpec, Host> readOnly = member -> new ReadOnlyHost(open.of(member));
-            return new HostAdopter(readOnly, values.get(UNIT), ssh).adopt(name, hosts);
+            return new HostAdopter(readOnly, values.get(UNIT), ssh).examine(name, hosts);
         }
     }
 

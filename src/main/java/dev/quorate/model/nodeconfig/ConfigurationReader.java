@@ -129,9 +129,10 @@ public final class ConfigurationReader {
                             source + " is a unit that does not start etcd",
                             "specify the unit whose ExecStart= starts etcd"));
         }
-        return started(launch, unit.workingDirectory())
-                .withFaults(unit.faults())
-                .withFaults(unfilled(launch));
+        FoundSettings found = started(launch, unit.workingDirectory());
+        return unit.script().isPresent()
+                ? found.withoutFaultsOfComputedValues().withFaults(unit.faults())
+                : found.withFaults(unit.faults()).withFaults(unfilled(launch));
     }
 
     private static List<String> unfilled(EtcdCommandLine launch) {

@@ -18,6 +18,8 @@ import java.util.TreeMap;
  */
 public record DropIns(Map<Path, String> texts) {
 
+    
+
     private static final String SERVICE = ".service";
     private static final String DIRECTORY = ".service.d";
     private static final String ALL = "service.d";
@@ -31,6 +33,11 @@ public record DropIns(Map<Path, String> texts) {
             }
         });
         return new DropIns(found);
+    }
+
+    /** Whether Quorate has added the drop-in at {@code path}, so that it is no part of the member's settings. */
+    public static boolean isOwn(String path) {
+        return path.matches(".*/quorate-(data|boot|mount)\\.conf");
     }
 
     public static boolean isOne(Path path) {

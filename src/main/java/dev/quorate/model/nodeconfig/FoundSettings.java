@@ -89,6 +89,14 @@ public record FoundSettings(
         return new FoundSettings(form, settings, others, faults, all, keeper).withFaults(more);
     }
 
+    /** etcd gets what a script computes, and not the expression that a fault quotes. */
+    FoundSettings withoutFaultsOfComputedValues() {
+        List<String> certain = faults.stream().filter(fault -> !ShellWords.isComputed(fault)).toList();
+        Set<String> refused = new HashSet<>(refusals);
+        refused.retainAll(certain);
+        return new FoundSettings(form, settings, others, certain, refused, keeper);
+    }
+
     /** These settings with one more fault. */
     public FoundSettings withFault(String fault) {
         return withFaults(List.of(fault));

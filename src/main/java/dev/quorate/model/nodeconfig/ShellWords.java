@@ -63,7 +63,9 @@ final class ShellWords {
                 escaped();
             } else if (character == '$' && quote != '\'') {
                 reference();
-            } else if (quote != 0) {
+} else if (character == '`' && quote != '\'') {
+printed();
+} else if (quote != 0) {
                 quoted(character);
             } else {
                 unquoted(character);
@@ -131,24 +133,51 @@ final class ShellWords {
 
     /** Keeps a command substitution as written, because its output is not known here. */
     private void printed() {
-        int close = text.indexOf(')', index);
-        int end = close < 0 ? text.length() : close + 1;
-        word.append('$').append(text, index, end);
+        int end = endOfSubstitution(text, index - 1);
+        word.append(text, index - 1, end);
         begun = true;
         index = end;
     }
 
-    /** An unquoted value is split into words, except in an assignment. */
+    /** The index after the command substitution that begins at {@code start}, or after that character if none does. */
+    private static int endOfSubstitution(String text, int start) {
+        if (text.charAt(start) == '`') {
+            return Math.max(start, text.indexOf('`', start + 1)) + 1;
+        }
+        if (!text.startsWith("$(", start)) {
+            return start + 1;
+        }
+        int depth = 0;
+        for (int at = start + 1; at < text.length(); at++) {
+            if (text.charAt(at) == '(') {
+                depth++;
+            } else if (text.charAt(at) == ')' && --depth == 0) {
+                return at + 1;
+            }
+        }
+        int first = text.indexOf(')', start); // one of the opening parentheses was quoted
+        return first < 0 ? text.length() : first + 1;
+    }
+
+    /** Whether {@code text} has a command substitution or an expansion that only a shell can fill in. */
+    static boolean isComputed(String text) {
+        return text.contains("$(") || text.contains("${") || text.contains("`");
+    }
+
+    /** An unquoted value is split into words, except in an assignment or a command substitution. */
     private void fill(String value) {
         boolean whole = quote != 0 || isAssignment(word.toString());
         begun |= whole;
-        for (int at = 0; at < value.length(); at++) {
-            char character = value.charAt(at);
-            if (!whole && Character.isWhitespace(character)) {
+        int at = 0;
+        while (at < value.length()) {
+            int end = endOfSubstitution(value, at);
+            if (!whole && Character.isWhitespace(value.charAt(at))) {
                 endWord();
             } else {
-                add(character);
+                word.append(value, at, end);
+                begun = true;
             }
+            at = end;
         }
     }
 

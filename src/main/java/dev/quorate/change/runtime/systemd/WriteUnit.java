@@ -1,5 +1,6 @@
 package dev.quorate.change.runtime.systemd;
 
+import dev.quorate.model.nodeconfig.DropIns;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.PresentFile;
@@ -163,7 +164,7 @@ public final class WriteUnit extends InformedStep<Optional<PresentFile>> {
 
     private List<String> warnings(List<String> additions) {
         return additions.stream()
-                .filter(path -> !StartGuard.isDropIn(path))
+                .filter(path -> !DropIns.isOwn(path))
                 .map(path -> path + " overrides settings of " + unit.name()
                         + " and is not part of the cluster file. To keep these settings, add them to the cluster"
                         + " file. Then delete this file")

@@ -198,8 +198,10 @@ final class AssessedClusters {
         }
         UnknownCluster unknown = unknown(true).with(invocation);
         Adoption adoption = unknown.find(invocation, shared.clusterHosts());
-        adoption.uninspected().forEach((address, why) -> invocation.note(Adoption.assumed(address, why)));
+        if (!adoption.isGuess()) {
+            adoption.uninspected().forEach((address, why) -> invocation.note(Adoption.assumed(address, why)));
         onFound.accept(adoption);
+        }
         Optional<FoundRecord> recorded = adoption.sharedRecord(shared.clusterHosts());
         String name =
                 recorded.map(each -> each.record().name()).filter(this::isFree).orElse(unknown.name());

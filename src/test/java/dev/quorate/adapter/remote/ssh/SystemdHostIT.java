@@ -179,6 +179,11 @@ class SystemdHostIT {
         assertThat(host.output(search))
                 .contains("program /bin/sh", "variable ETCD_NAME=a", "changed /srv/after")
                 .doesNotContain("/srv/before");
+
+        failing("edited", "ExecStart=/bin/sh -c '" + serving + "; journalctl --sync; sleep 1; kill -9 0'");
+        failing("edited", "ExecStart=/bin/sh -c '" + serving.replace("=a", "=b") + "; journalctl --sync; sleep 1; exit 2'");
+
+        assertThat(host.output(search)).as("after a run that crashed at once").contains("variable ETCD_NAME=a");
     }
 
     @Test
