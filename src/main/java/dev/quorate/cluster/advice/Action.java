@@ -136,6 +136,8 @@ public enum Action {
     REPAIR_OWNER(
             inContext("host exec --hosts {hosts} --sudo {0}").onHosts(),
             "gives the data files of {members} back to the user that runs etcd; {loss}"),
+    DELAY_START(inContext("host exec --hosts {hosts} --sudo {0}").onHosts(), "{1}; etcd is not restarted"),
+    ENABLE_COMPACTION(onCluster("cluster up").and(" --option {0}"), "turns on auto-compaction, and restarts the members one at a time; {loss}"),
     REPLACE_MEMBER(
             onCluster("member replace {member}"), "{0}rebuilds {members} with data from the other members; {loss}"),
     REPLACE_HOST(onCluster("member replace {member}").and(" --host ADDRESS"), "moves {members} to a new host; {loss}"),
@@ -193,7 +195,8 @@ public enum Action {
             "corrects the member list, so that {1} can join at its next start; {loss}"),
     PROMOTE_LEARNER(
             inContext("member promote {member}"), "makes it a voting member, once it has started and copied the data"),
-    CLEAR_DATA("stop etcd on {members}, and move the data directory (and a separate WAL directory) aside"),
+    PROMOTE_NOW(inContext("member promote {member}"), "makes {members} a voting member{0}"),
+    CLEAR_DATA("stop etcd on {members}, and move the contents of the data directory (and of a separate WAL directory) aside"),
     START_AS_JOINING("start etcd on {members} with these settings, given as environment variables or as the"
             + " equivalent flags"),
     SAVE_FROM_MEMBER(
@@ -317,6 +320,11 @@ public enum Action {
                         MOVE_LEADER,
                         REVERT_KEYS)
                 .contains(this);
+    }
+
+    /** Whether, on a healthy cluster, it prevents a later outage. */
+    public boolean isPrecaution() {
+        return this == DELAY_START || this == ENABLE_COMPACTION || this == PROMOTE_NOW;
     }
 
     /** Whether it only helps to find out why members do not take part, and is not needed once a cause is known. */

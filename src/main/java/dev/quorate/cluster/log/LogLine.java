@@ -57,7 +57,7 @@ public record LogLine(Level level, String message, String error, Optional<Instan
             "\\bEOF\\b|connection refused|connection reset|broken pipe|closed network connection|i/o timeout"
                     + "|no route to host|context canceled|deadline exceeded|request timed out|no leader|leader changed"
                     + "|\\bstopped\\b|[Ss]erver closed|transport is closing|client disconnected|stream closed|CANCEL"
-                    + "|timed out waiting|handshake timeout|bad record MAC"
+                    + "|timed out waiting|handshake timeout|failed to find local node|bad record MAC"
                     + "|could not connect: <nil>|Health check error|became inactive|cannot be reached|failed to (read|write) \\p{XDigit}+ on");
 
     /** etcd logs the first until a new database has been written to, the second at each start on a usual volume, and the third for the scheme that is not used. */
@@ -120,7 +120,7 @@ public record LogLine(Level level, String message, String error, Optional<Instan
                                 || REFUSAL.matcher(message).find())
                         && !NO_NEWS.matcher(message).find());
         return new LogLine(
-                level(LogReason.isGrave(line), failed),
+                level(LogReason.isGrave(line), failed && !HARMLESS.matcher(message).find()),
                 TOKEN.matcher(message.lines().findFirst().orElse("").strip()).replaceFirst("$1"),
                 "",
                 Optional.empty());

@@ -42,6 +42,9 @@ public record RecentErrors(List<Repeated> errors, int sameExits, RecurringFaults
     private static final Pattern RECOVERED = Pattern.compile(
             "^Started |" + READY + "|established (a )?TCP streaming|elected leader|finished defragmenting");
 
+    /** What fails after such a line fails because somebody is stopping etcd. */
+    private static final Pattern STOPPING = Pattern.compile("^Stopping |signal[,;] shutting down");
+
     private static final Pattern ABOUT_PEER = Pattern.compile("peer|probe|cluster ID|DNSNames");
 
     /** Quorate causes this itself when it finds out why a handshake fails, and it keeps no member from serving. */
@@ -81,8 +84,7 @@ public record RecentErrors(List<Repeated> errors, int sameExits, RecurringFaults
 
     private static List<Repeated> besides(Optional<String> fatal, List<String> run) {
         // What preceded a good start has not kept the member from serving.
-        return grouped(run.reversed().stream().takeWhile(line -> !line.contains(READY)).toList().reversed().stream()
-                .map(LogLine::of)
+        return grouped(run.reversed().stream().takeWhile(line -> !line.contains(READY)).toList().reversed().stream().takeWhile(STOPPING.asPredicate().negate()).map(LogLine::of)
                 .filter(line -> !line.text().contains(PLAIN_CLIENT))
                 .filter(line -> fatal.filter(
                                 reason -> reason.contains(detail(line).replaceFirst("\\.{3}$", "")))

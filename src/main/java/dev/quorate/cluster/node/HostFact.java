@@ -75,6 +75,10 @@ public record HostFact(Kind kind, String id, List<String> details) {
         HARMFUL_HOOK,
         /** Its data does not survive a reboot, which may be intended. */
         VOLATILE,
+        /** It serves, but has failed to start because its unit does not wait for something. */
+        BOOT_ORDER,
+        /** It serves, and its log shows that the database has reached its quota. */
+        WAS_FULL,
         /** It works, but something about it may be what the operator is searching for. */
         UNUSUAL,
         /** It seems to work, although it does not answer this machine. */

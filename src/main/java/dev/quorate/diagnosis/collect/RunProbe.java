@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.collect;
 
+import java.util.regex.Pattern;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.ServiceStatus;
@@ -44,6 +45,7 @@ record RunProbe(Clock clock, Clock working, MissingDisks missingDisks) {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(10);
     private static final long FEW_WRITES = 10_000;
+private static final Pattern QUOTA_REACHED = Pattern.compile("NOSPACE|etcdserver: no space");
 
     RunEvidence of(
             ClusterSpec cluster,
@@ -292,7 +294,8 @@ record RunProbe(Clock clock, Clock working, MissingDisks missingDisks) {
             throws InterruptedException {
         Map<String, RecentErrors> logs = new HashMap<>();
         List<String> failing = down.stream().map(NodeLayout::name).toList();
-        HostAnswers.await(answering, working, LOG_TIMEOUT, RunProbe::logTail).forEach((name, answer) -> {
+        Map<String, HostReply<List<String>>> tails = HostAnswers.await(answering, working, LOG_TIMEOUT, RunProbe::logTail);
+tails.forEach((name, answer) -> {
             List<String> log = answer.value().orElse(List.of());
             if (!log.isEmpty()) {
                 logs.put(
@@ -305,7 +308,20 @@ record RunProbe(Clock clock, Clock working, MissingDisks missingDisks) {
                 add(problems, name, List.of(HostFact.of(HostFact.Kind.UNKNOWN, why)));
             }
         });
+        if (down.isEmpty()) {
+            search(problems, answering, LOG_TIMEOUT, HostFact.Kind.UNKNOWN,
+                    layout -> mayReturn(layout, Optional.ofNullable(tails.get(layout.name())).flatMap(HostReply::value).orElse(List.of())));
+        }
         return logs;
+    }
+
+    /** The faults in the log of a member that serves again, whose causes may still be there. */
+    private static List<HostFact> mayReturn(NodeLayout layout, List<String> log) throws InterruptedException {
+        List<HostFact> facts = new ArrayList<>(StopReasons.atNextBoot(layout, log));
+        if (log.stream().anyMatch(QUOTA_REACHED.asPredicate())) {
+            facts.add(HostFact.of("was-full"));
+        }
+        return facts;
     }
 
     private static List<String> logTail(NodeLayout layout) throws InterruptedException {

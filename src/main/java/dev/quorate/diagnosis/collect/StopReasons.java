@@ -1,5 +1,8 @@
 package dev.quorate.diagnosis.collect;
 
+import java.util.regex.Pattern;
+import java.nio.file.Path;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.cluster.log.LogReason;
@@ -20,8 +23,11 @@ import java.util.stream.Stream;
 record StopReasons(Map<String, String> unit, List<String> log, String mount) {
 
     private static final int LINES = 100;
+    private static final String ONLINE = "network-online.target";
+    private static final String NO_ADDRESS = "cannot assign requested address";
+    private static final String NO_DIRECTORY = ".*(permission denied|no such file).*";
     private static final String PROPERTIES =
-            "ActiveState,Result,ExecMainCode,ExecMainStatus,Restart,After,PartOf,BindsTo,Requires,RequiresMountsFor";
+            "ActiveState,Result,ExecMainCode,ExecMainStatus,Restart,After,Wants,PartOf,BindsTo,Requires,RequiresMountsFor";
 
     /** systemd counts these signals as a clean exit. */
     private static final Map<String, String> SIGNALS = Map.of(
@@ -30,6 +36,31 @@ record StopReasons(Map<String, String> unit, List<String> log, String mount) {
             "15", "SIGTERM from a process other than systemd");
 
     static List<HostFact> of(Node node) throws InterruptedException {
+        return read(node, node.services().logTail(node.service(), LINES)).problems();
+    }
+
+    /** For a member that serves again. Its host is asked only if {@code log} shows a start that may have come too early. */
+    static List<HostFact> atNextBoot(NodeLayout layout, List<String> log) throws InterruptedException {
+        String noAddress = ".*" + Pattern.quote(layout.member().address()) + "]?:\\d+: bind: " + NO_ADDRESS + ".*";
+        List<String> failures = log.stream()
+                .filter(line -> line.contains(NO_ADDRESS) ? line.matches(noAddress) : line.contains("mkdir ") && line.matches(NO_DIRECTORY))
+                .toList();
+        return failures.isEmpty() || !layout.spec().service().hasUnits()
+                ? List.of()
+                : read(layout.node(), failures).atNextBoot(layout.spec().service().additions());
+    }
+
+    /** Paths that a shell or systemd would not take literally get no command. */
+    List<HostFact> atNextBoot(Path dropIns) {
+        return log.stream()
+                .flatMap(line -> early(line).map(_ -> HostFact.of("boot-network", dropIns))
+                        .or(() -> beforeMount(line).map(_ -> HostFact.of("boot-mount", dropIns, mount))).stream())
+                .filter(fact -> fact.details().stream().allMatch(path -> path.matches("[\\w/.@-]+")))
+                .distinct()
+                .toList();
+    }
+
+    private static StopReasons read(Node node, List<String> log) throws InterruptedException {
         List<String> shown = node.run(ShellCommand.reads("systemctl", "show", "-p", PROPERTIES, "--", node.service()))
                 .lines();
         String mount = node.run(ShellCommand.reads(
@@ -37,14 +68,13 @@ record StopReasons(Map<String, String> unit, List<String> log, String mount) {
                 .text()
                 .strip();
         return new StopReasons(
-                        ServiceStatus.facts(shown.stream()), node.services().logTail(node.service(), LINES), mount)
-                .problems();
+                        ServiceStatus.facts(shown.stream()), log, mount);
     }
 
     List<HostFact> problems() {
         Optional<HostFact> found = switch (value("ActiveState")) {
             case "inactive" -> stoppedBySystemd() ? bound() : signal();
-            case "failed" -> early().or(this::beforeMount).or(this::notRestarted);
+            case "failed" -> early(LogReason.of(log)).or(() -> beforeMount(LogReason.of(log))).or(this::notRestarted);
             default -> Optional.empty();
         };
         return found.stream().toList();
@@ -73,18 +103,18 @@ record StopReasons(Map<String, String> unit, List<String> log, String mount) {
                 .findFirst();
     }
 
-    private Optional<HostFact> early() {
-        return LogReason.of(log).contains("cannot assign requested address")
-                        && !value("After").contains("network-online.target")
+    private Optional<HostFact> early(String reason) {
+        // After= alone has no effect unless something else wants that target.
+        boolean waits = value("After").contains(ONLINE) && (value("Wants") + value("Requires")).contains(ONLINE);
+        return reason.contains(NO_ADDRESS) && !waits
                 ? Optional.of(HostFact.of("before-network"))
                 : Optional.empty();
     }
 
-    private Optional<HostFact> beforeMount() {
-        String reason = LogReason.of(log);
+    private Optional<HostFact> beforeMount(String reason) {
         return mount.length() > 1
                         && reason.contains(mount)
-                        && reason.matches(".*(permission denied|no such file).*")
+                        && reason.matches(NO_DIRECTORY)
                         && !value("RequiresMountsFor").contains(mount)
                 ? Optional.of(HostFact.of("before-mount", mount))
                 : Optional.empty();

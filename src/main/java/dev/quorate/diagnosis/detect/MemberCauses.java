@@ -110,7 +110,7 @@ final class MemberCauses {
             causes.add(Cause.fact(Kind.VOTE_DIFFERS, name, inRaft.get()));
         } else if (!member.votes()) {
             causes.add(Cause.fact(
-                    Kind.LEARNER, name, "it is a learner, so it does not vote until it is promoted (member promote)"));
+                    Kind.LEARNER, name, "it is a learner, so it does not vote and refuses most requests"));
         }
         if (!member.problem().isEmpty()) {
             causes.add(Cause.fact(

@@ -46,7 +46,9 @@ public enum ProblemRole {
     /** It is reported only if no other problem has a condition. */
     FAILED_CHECK(Timing.AFTER),
     /** It may be intended. Its repair is offered only if the hosts were examined, and there is nothing else to do. */
-    OPTIONAL(Timing.IF_IDLE);
+    OPTIONAL(Timing.IF_IDLE),
+    /** Its repair prevents the next outage. It is reported only if the cluster is healthy. */
+    PRECAUTION(Timing.AFTER);
 
     /** Where the repair of a problem goes, compared with the repairs of the roles above. */
     public enum Timing {

@@ -51,7 +51,7 @@ public final class Problems {
                     && !problem.kind().comesBefore(leading.kind());
         }
         return (problem.role().explainsQuorum() && other.role().explainsQuorum())
-                || (problem.role() == ProblemRole.FAILED_CHECK
+                || ((problem.role() == ProblemRole.FAILED_CHECK || problem.role() == ProblemRole.PRECAUTION)
                         && other.condition().isPresent());
     }
 

@@ -316,7 +316,7 @@ public record ClusterEvidence(
         boolean unexplained = conditionOf(member).canVote()
                 && member.obstacles().isEmpty()
                 && !member.diskFull()
-                && !(member.hasProcess() && tooFewRun());
+                && !(member.hasProcess() && tooFewRun() && member.restarts() == 0);
         return site.runs().of(member).stream()
                 .filter(problem -> unexplained && problem.kind() == HostFact.Kind.CHANGED)
                 .toList();

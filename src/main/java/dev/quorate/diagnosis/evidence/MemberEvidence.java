@@ -198,6 +198,18 @@ public record MemberEvidence(
                 .orElse(0);
     }
 
+    /** How often it has been restarted automatically since a person started it. */
+    public int restarts() {
+        return lastExit().map(ProcessExit::restarts).orElse(0);
+    }
+
+    /** Whether it had no process, but got another one before the reason for its exit was read. */
+    public boolean wasRestartedMeanwhile() {
+        return !hasProcess()
+                && restarts() > 0
+                && lastExit().filter(exit -> exit.kind() == ProcessExit.Kind.UNKNOWN || (exit.kind() == ProcessExit.Kind.STATUS && exit.retrying() && !exit.isBeforeProgram() && lastError().isEmpty())).isPresent();
+    }
+
     /** Whether it was added with a peer URL at which no etcd can be started. */
     public boolean canNeverJoin() {
         return state.map(MemberState::member)

@@ -66,7 +66,7 @@ public record Diagnosis(
     }
 
     public boolean concernsClients() {
-        return !steps().isEmpty()
+        return steps().size() > offers().size()
                 || advice().stream()
                         .flatMap(step -> step.preconditions().stream())
                         .anyMatch(each -> each.kind() == Precondition.Kind.HTTP_CLIENTS)
@@ -93,6 +93,11 @@ public record Diagnosis(
     /** The steps that can be taken now: no alternative, and no step whose precondition nobody has confirmed. */
     public List<Advice> steps() {
         return options.next();
+    }
+
+    /** The {@link #steps} that a healthy cluster does not need now, but that prevent its next outage. Only a person decides on them. */
+    public List<Advice> offers() {
+        return healthy() ? steps().stream().filter(step -> step.action().isPrecaution()).toList() : List.of();
     }
 
     /** The steps of all options. */

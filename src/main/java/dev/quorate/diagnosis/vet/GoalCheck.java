@@ -50,16 +50,19 @@ record GoalCheck(Planner planner) {
 
     /** The log cannot show that the cause has been fixed since, so the start stays on offer, and a rebuild does not come first. */
     private RepairOptions start(Advice start, RepairOptions options) {
-        int exits = evidence().members(MemberCondition.STOPPED::equals).stream()
-                .mapToInt(this::sameExits)
+        List<MemberEvidence> stopped = evidence().members(MemberCondition.STOPPED::equals);
+        int most = evidence().members().stream().mapToInt(this::sameExits).max().orElse(0);
+        int exits = stopped.stream().mapToInt(member -> member.wasRestartedMeanwhile() ? most : sameExits(member))
                 .min()
                 .orElse(0);
         if (exits < 2) {
             return options;
         }
-        return RepairOptions.of(options.all().getFirst().rest())
-                .precededBy(List.of(
-                        planner.substitutes().before(start, exits), start.onlyIf(Precondition.Kind.CAUSE_FIXED)))
+        Advice fix = planner.substitutes().before(start, exits);
+        // That step ends with a restart, and systemd is trying one anyway.
+        boolean complete = fix.action() == Action.CHANGE_SETTING && stopped.stream().allMatch(member -> member.restarts() > 0);
+        RepairOptions first = complete ? RepairOptions.of(fix) : RepairOptions.of(options.all().getFirst().rest()).precededBy(List.of(fix, start.onlyIf(Precondition.Kind.CAUSE_FIXED)));
+return first
                 .or(new RuntimeCheck(planner.repairs()).of(planner.substitutes().rebuilds(Optional.empty())))
                 .or(options.alternatives());
     }

@@ -32,6 +32,13 @@ class RecentErrorsTest {
     }
 
     @Test
+    void whatFailsDuringACleanStopIsNoCause() {
+        List<String> log = List.of(START, "failed to dial 1a on stream Message (peer 1a failed to find local node 2b)", "Stopping etcd.service - etcd...", "failed to find member 1a in cluster 3c");
+
+        assertThat(RecentErrors.ofFailing(log, NOW).telling()).isEmpty();
+    }
+
+    @Test
     void readsTheOtherFormats() {
         List<String> log = List.of(
                 "2026-12-30 19:52:52.838496 W | auth: simple token is not cryptographically signed",

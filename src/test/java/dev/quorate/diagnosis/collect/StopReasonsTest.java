@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.collect;
 
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.ServiceStatus;
@@ -38,5 +39,13 @@ class StopReasonsTest {
 
     private static List<HostFact> reasons(String unit, String line) {
         return new StopReasons(ServiceStatus.facts(Stream.of(unit.split(" "))), List.of(line), "/data").problems();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"After=network.target, 1", "After=network-online.target, 1", "After=network-online.target Wants=network-online.target, 0"})
+    void anEarlyStartCanRecurUntilTheUnitWaits(String unit, int facts) {
+        var reasons = new StopReasons(ServiceStatus.facts(Stream.of(unit.split(" "))), List.of("bind: cannot assign requested address"), "/");
+
+        assertThat(reasons.atNextBoot(Path.of("/etc/etcd.service.d"))).hasSize(facts);
     }
 }

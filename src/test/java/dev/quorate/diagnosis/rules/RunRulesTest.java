@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.rules;
 
+import dev.quorate.kernel.command.DryRunResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.ServiceStatus;
@@ -159,5 +160,21 @@ class RunRulesTest {
                 .singleElement()
                 .asString()
                 .startsWith("etcd2: probably another etcd process");
+    }
+
+    @Test
+    void aCrashLoopGetsNoStartEvenIfOneReasonWasMissed() {
+        var dead = Optional.of(MemberFixtures.host(ServiceStatus.State.DEAD, 1L << 40));
+        BrokenCluster cluster = new BrokenCluster()
+                .add(Optional.empty(), dead, "", Optional.of(MemberFixtures.restarting("panic: nil pointer")))
+                .add(Optional.empty(), dead, "", Optional.of(MemberFixtures.restarting("")))
+                .unanswering(MemberFixtures.restarting("panic: nil pointer"));
+        var change = List.of(HostFact.of("reversible-change", "/etc/etcd.env", "cipher-suites"));
+        cluster.runs = new RunEvidence(new RunReports(Map.of("etcd1", change, "etcd2", change, "etcd3", change), Map.of()), Optional.empty());
+        var evidence = cluster.evidence();
+        var tried = evidence.records().with(List.of(), Map.of("cluster up prod --start-only", DryRunResult.CHANGES));
+
+        assertThat(DiagnosisRules.assess(evidence.with(tried)).diagnosis().advice())
+                .singleElement().extracting(Advice::text).asString().contains("etcd1, etcd2, etcd3", "cipher-suites");
     }
 }
