@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 record EtcdProcess(String unit, Path program, List<String> arguments, Map<String, String> variables) {
     private static final ShellScript LIST = ShellScript.file("etcd-processes", "list the etcd processes");
-private static final ShellScript LAST = ShellScript.file("last-served", "find the last run in which etcd served");
+    private static final ShellScript LAST = ShellScript.file("last-served", "find the last run in which etcd served");
 
     EtcdProcess {
         arguments = List.copyOf(arguments);
@@ -36,8 +36,10 @@ private static final ShellScript LAST = ShellScript.file("last-served", "find th
 
     /** The last process of {@code unit} that has served, if the journal still has it. */
     static Optional<EtcdProcess> lastOf(Host host, String unit) throws InterruptedException {
-        return parse("unit " + unit + "\n" + host.run(LAST.reads(unit + ".service")).text())
-                .filter(process -> process.program().isAbsolute() && process.program().endsWith("etcd"));
+        return parse("unit " + unit + "\n"
+                        + host.run(LAST.reads(unit + ".service")).text())
+                .filter(process ->
+                        process.program().isAbsolute() && process.program().endsWith("etcd"));
     }
 
     private static Optional<EtcdProcess> parse(String block) {

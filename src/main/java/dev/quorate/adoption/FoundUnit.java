@@ -1,12 +1,10 @@
 package dev.quorate.adoption;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import dev.quorate.model.nodeconfig.DropIns;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.ConfigurationReader;
+import dev.quorate.model.nodeconfig.DropIns;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.UnitFile;
@@ -20,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The unit that starts a member. That of a static pod has no text.
@@ -38,7 +38,8 @@ record FoundUnit(
         String text,
         Map<Path, String> files,
         Optional<EtcdProcess> process,
-        Optional<Path> directory, Optional<Path> onPath) {
+        Optional<Path> directory,
+        Optional<Path> onPath) {
 
     /** What {@code systemctl cat} writes above each file. */
     private static final Pattern HEADING = Pattern.compile("(?m)^# (/\\S+)$");
@@ -67,7 +68,9 @@ record FoundUnit(
         Matcher heading = HEADING.matcher(text);
         Path file = heading.find() ? Path.of(heading.group(1)) : Path.of("/etc/systemd/system", name + ".service");
         String owners = Arrays.stream(text.split("(?m)^(?=# /\\S+$)"))
-                .filter(part -> part.lines().limit(1).noneMatch(line -> HEADING.matcher(line).matches() && DropIns.isOwn(line)))
+                .filter(part -> part.lines()
+                        .limit(1)
+                        .noneMatch(line -> HEADING.matcher(line).matches() && DropIns.isOwn(line)))
                 .collect(Collectors.joining());
         return new FoundUnit(name, file, owners);
     }
@@ -100,7 +103,9 @@ record FoundUnit(
             return List.of();
         }
         String search = unit.environment().getOrDefault("PATH", SYSTEMD_PATH);
-        Matcher assigned = PATH.matcher(Stream.concat(unit.variableFiles().stream().map(path -> files.getOrDefault(path, "")), unit.script().stream()).collect(Collectors.joining("\n")));
+        Matcher assigned = PATH.matcher(Stream.concat(
+                        unit.variableFiles().stream().map(path -> files.getOrDefault(path, "")), unit.script().stream())
+                .collect(Collectors.joining("\n")));
         while (assigned.find()) {
             search = assigned.group(1).replaceFirst("\\$\\{?PATH}?", Matcher.quoteReplacement(search));
         }
@@ -207,7 +212,9 @@ record FoundUnit(
         boolean plain = named.filter(
                         path -> path.isAbsolute() && !path.toString().contains("$"))
                 .isPresent();
-        return plain ? named : process.map(EtcdProcess::program).or(() -> onPath).or(() -> named);
+        return plain
+                ? named
+                : process.map(EtcdProcess::program).or(() -> onPath).or(() -> named);
     }
 
     /** Whether only the host knows the working directory: the unit has no plain path for it, or a script changes it. */

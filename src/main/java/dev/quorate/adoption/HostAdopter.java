@@ -1,11 +1,9 @@
 package dev.quorate.adoption;
 
-import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.LoopbackRule;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.adapter.remote.StaticPods;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
@@ -15,6 +13,7 @@ import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ConfigurationSpec;
+import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.model.spec.SshSpec;
@@ -106,7 +105,8 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
     }
 
     /** @param failures has the hosts that could not be searched for containers; those that did not answer are not tried again */
-    private Adoption installed(String name, List<NodeSpec> given, Map<String, OperatorException> failures, boolean mayGuess)
+    private Adoption installed(
+            String name, List<NodeSpec> given, Map<String, OperatorException> failures, boolean mayGuess)
             throws InterruptedException {
         failures.values().removeIf(failure -> failure.failure().exitCode() == ExitCode.ERROR);
         SshSpec login = given.getFirst().ssh();
@@ -195,8 +195,10 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 .flatMap(member -> member.peerUrls().stream())
                 .toList();
         return inspect(untried.apply(addresses), mainUnit(found), failures).stream()
-                .filter(each -> isOfCluster(each, found) || (each.hasNoKeys()
-                        && new FoundMembership(List.of(each)).configured().stream().anyMatch(peer -> peers.containsAll(peer.peerUrls()))))
+                .filter(each -> isOfCluster(each, found)
+                        || (each.hasNoKeys()
+                                && new FoundMembership(List.of(each))
+                                        .configured().stream().anyMatch(peer -> peers.containsAll(peer.peerUrls()))))
                 .toList();
     }
 
@@ -247,7 +249,11 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
     }
 
     /** If none of the {@code given} hosts can be understood, their data still leads to the other members. */
-    private List<Installed> besideUnusable(List<NodeSpec> given, Function<Stream<String>, List<NodeSpec>> untried, Map<String, OperatorException> failures, boolean mayGuess)
+    private List<Installed> besideUnusable(
+            List<NodeSpec> given,
+            Function<Stream<String>, List<NodeSpec>> untried,
+            Map<String, OperatorException> failures,
+            boolean mayGuess)
             throws InterruptedException {
         OperatorException first = failures.values().iterator().next();
         List<Installed> guessed = new ArrayList<>();
@@ -259,7 +265,10 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 (found.isPresent() ? found.get().data() : usualData(node)).ifPresent(data::add);
             }
         }
-        Stream<String> addresses = Adopter.nodes(listed(data.stream()).findFirst().orElse(List.of()), Map.of()).stream().map(NodeSpec::address);
+        Stream<String> addresses = Adopter.nodes(
+                        listed(data.stream()).findFirst().orElse(List.of()), Map.of())
+                .stream()
+                .map(NodeSpec::address);
         List<Installed> peers = inspect(untried.apply(addresses), mainUnit(guessed), failures);
         if (peers.isEmpty() && (guessed.isEmpty() || !mayGuess)) {
             throw first;
@@ -271,7 +280,9 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
     private Optional<Installed> withoutProgram(NodeSpec node) throws InterruptedException {
         try {
             Installed found = inspect(node, unit, EtcdSpec.DEFAULT.version());
-            Optional<EtcdVersion> stored = found.data().flatMap(DataDirectory::database).flatMap(database -> database.cluster().clusterVersion())
+            Optional<EtcdVersion> stored = found.data()
+                    .flatMap(DataDirectory::database)
+                    .flatMap(database -> database.cluster().clusterVersion())
                     .filter(version -> version.minor() > 0 && !found.member().isPod());
             return stored.isPresent() ? Optional.of(inspect(node, unit, stored.get())) : Optional.empty();
         } catch (OperatorException _) {
@@ -287,7 +298,9 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         Path usual = ConfigurationSpec.DEFAULT.dataDirectory();
         try {
             Optional<DataDirectory> data = DataDirectories.on(hosts.apply(node)).read(usual);
-            return data.isPresent() ? data : DataDirectories.on(hosts.apply(node)).read(usual.resolve("default"));
+            return data.isPresent()
+                    ? data
+                    : DataDirectories.on(hosts.apply(node)).read(usual.resolve("default"));
         } catch (OperatorException _) {
             return Optional.empty(); // as above
         }

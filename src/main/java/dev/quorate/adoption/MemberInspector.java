@@ -182,16 +182,19 @@ record MemberInspector(Host host, EtcdVersion version) {
     private Optional<FoundUnit> starter(Optional<String> named, Optional<String> member) throws InterruptedException {
         Optional<FoundUnit> found = findUnit(named, member);
         return found.isPresent() && found.get().process().isEmpty() && hasOpaqueScript(found.get())
-                ? Optional.of(found.get().withProcess(EtcdProcess.lastOf(host, found.get().name())))
+                ? Optional.of(found.get()
+                        .withProcess(EtcdProcess.lastOf(host, found.get().name())))
                 : found;
     }
 
     /** Whether only running its script would show which etcd it starts, with which name, data and addresses. */
     private boolean hasOpaqueScript(FoundUnit unit) {
-        if (unit.parsed().script().filter(text -> text.startsWith("#!")).isEmpty() || unit.parsed().keeper().isPresent()) {
+        if (unit.parsed().script().filter(text -> text.startsWith("#!")).isEmpty()
+                || unit.parsed().keeper().isPresent()) {
             return false;
         }
-        if (!unit.parsed().startsEtcd() || unit.program().filter(Path::isAbsolute).isEmpty()) {
+        if (!unit.parsed().startsEtcd()
+                || unit.program().filter(Path::isAbsolute).isEmpty()) {
             return true;
         }
         NodeSettings written = settings(unit).settings();
@@ -308,14 +311,16 @@ record MemberInspector(Host host, EtcdVersion version) {
             read(yaml.get(), files);
         }
         unit = withProgram(unit.withFiles(files));
-return unit.hidesDirectory() ? unit.withDirectory(WorkingDirectory.of(host, unit.name() + ".service")) : unit;
+        return unit.hidesDirectory() ? unit.withDirectory(WorkingDirectory.of(host, unit.name() + ".service")) : unit;
     }
 
     private FoundUnit withProgram(FoundUnit unit) throws InterruptedException {
         List<Path> searched = unit.searchedPrograms();
         return searched.isEmpty()
                 ? unit
-                : unit.withProgram(searched.stream().filter(host.files().stats(searched)::containsKey).findFirst());
+                : unit.withProgram(searched.stream()
+                        .filter(host.files().stats(searched)::containsKey)
+                        .findFirst());
     }
 
     private void read(Path path, Map<Path, String> files) throws InterruptedException {

@@ -1,15 +1,15 @@
 package dev.quorate.adoption;
 
-import dev.quorate.model.nodeconfig.ConfigurationReader;
-import dev.quorate.model.nodeconfig.FoundSettings;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.model.nodeconfig.ConfigurationReader;
+import dev.quorate.model.nodeconfig.FoundSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,7 +64,9 @@ class FoundUnitTest {
 
     @Test
     void searchesForABareProgramWhereItsScriptWould() {
-        assertThat(script("PATH=/opt/etcd:$PATH\nexec etcd").searchedPrograms()).startsWith(Path.of("/opt/etcd/etcd")).contains(Path.of("/usr/local/bin/etcd"));
+        assertThat(script("PATH=/opt/etcd:$PATH\nexec etcd").searchedPrograms())
+                .startsWith(Path.of("/opt/etcd/etcd"))
+                .contains(Path.of("/usr/local/bin/etcd"));
         assertThat(script("/bin/etcd").searchedPrograms()).isEmpty();
     }
 
@@ -81,7 +83,10 @@ class FoundUnitTest {
 
     @Test
     void theDropInForTheBootOrderIsNoPartOfItsSettings() {
-        FoundUnit unit = FoundUnit.of("etcd", "# /etcd.service\n[Service]\nRestart=no\n# /d/quorate-boot.conf\n[Service]\nRestart=always\n# /d/z.conf\n[Service]\nUser=e\n", "");
+        FoundUnit unit = FoundUnit.of(
+                "etcd",
+                "# /etcd.service\n[Service]\nRestart=no\n# /d/quorate-boot.conf\n[Service]\nRestart=always\n# /d/z.conf\n[Service]\nUser=e\n",
+                "");
 
         assertThat(unit.service("Restart")).contains("no");
         assertThat(unit.user()).isEqualTo("e");

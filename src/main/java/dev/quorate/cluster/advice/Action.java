@@ -137,7 +137,9 @@ public enum Action {
             inContext("host exec --hosts {hosts} --sudo {0}").onHosts(),
             "gives the data files of {members} back to the user that runs etcd; {loss}"),
     DELAY_START(inContext("host exec --hosts {hosts} --sudo {0}").onHosts(), "{1}; etcd is not restarted"),
-    ENABLE_COMPACTION(onCluster("cluster up").and(" --option {0}"), "turns on auto-compaction, and restarts the members one at a time; {loss}"),
+    ENABLE_COMPACTION(
+            onCluster("cluster up").and(" --option {0}"),
+            "turns on auto-compaction, and restarts the members one at a time; {loss}"),
     REPLACE_MEMBER(
             onCluster("member replace {member}"), "{0}rebuilds {members} with data from the other members; {loss}"),
     REPLACE_HOST(onCluster("member replace {member}").and(" --host ADDRESS"), "moves {members} to a new host; {loss}"),
@@ -196,7 +198,8 @@ public enum Action {
     PROMOTE_LEARNER(
             inContext("member promote {member}"), "makes it a voting member, once it has started and copied the data"),
     PROMOTE_NOW(inContext("member promote {member}"), "makes {members} a voting member{0}"),
-    CLEAR_DATA("stop etcd on {members}, and move the contents of the data directory (and of a separate WAL directory) aside"),
+    CLEAR_DATA(
+            "stop etcd on {members}, and move the contents of the data directory (and a separate WAL directory itself) aside"),
     START_AS_JOINING("start etcd on {members} with these settings, given as environment variables or as the"
             + " equivalent flags"),
     SAVE_FROM_MEMBER(

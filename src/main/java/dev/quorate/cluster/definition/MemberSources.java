@@ -1,6 +1,5 @@
 package dev.quorate.cluster.definition;
 
-import dev.quorate.model.nodeconfig.DropIns;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.HostQueries;
@@ -14,6 +13,7 @@ import dev.quorate.cluster.node.OtherUsers;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
+import dev.quorate.model.nodeconfig.DropIns;
 import dev.quorate.model.nodeconfig.MemberTexts;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;

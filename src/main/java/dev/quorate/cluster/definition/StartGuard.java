@@ -36,8 +36,6 @@ public record StartGuard(Node node) {
      */
     public record Presence(boolean hasLog, List<Path> founding, boolean lacksDropIn) {}
 
-    
-
     public Path dropIn() {
         return node.definition().additions().resolve(DROP_IN);
     }

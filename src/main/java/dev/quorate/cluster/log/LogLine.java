@@ -120,7 +120,9 @@ public record LogLine(Level level, String message, String error, Optional<Instan
                                 || REFUSAL.matcher(message).find())
                         && !NO_NEWS.matcher(message).find());
         return new LogLine(
-                level(LogReason.isGrave(line), failed && !HARMLESS.matcher(message).find()),
+                level(
+                        LogReason.isGrave(line),
+                        failed && !HARMLESS.matcher(message).find()),
                 TOKEN.matcher(message.lines().findFirst().orElse("").strip()).replaceFirst("$1"),
                 "",
                 Optional.empty());

@@ -84,7 +84,9 @@ public record RecentErrors(List<Repeated> errors, int sameExits, RecurringFaults
 
     private static List<Repeated> besides(Optional<String> fatal, List<String> run) {
         // What preceded a good start has not kept the member from serving.
-        return grouped(run.reversed().stream().takeWhile(line -> !line.contains(READY)).toList().reversed().stream().takeWhile(STOPPING.asPredicate().negate()).map(LogLine::of)
+        return grouped(run.reversed().stream().takeWhile(line -> !line.contains(READY)).toList().reversed().stream()
+                .takeWhile(STOPPING.asPredicate().negate())
+                .map(LogLine::of)
                 .filter(line -> !line.text().contains(PLAIN_CLIENT))
                 .filter(line -> fatal.filter(
                                 reason -> reason.contains(detail(line).replaceFirst("\\.{3}$", "")))

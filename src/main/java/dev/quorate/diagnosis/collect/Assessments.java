@@ -125,7 +125,9 @@ public record Assessments(
         Duration connecting = cluster.known()
                 .map(known -> MemberRuntime.of(known.spec()).site().connectTimeout())
                 .orElse(MemberRuntime.SSH_TIMEOUT);
-        if (found.diagnosis().healthy() && !found.diagnosis().concernsClients() && found.diagnosis().offers().isEmpty()) {
+        if (found.diagnosis().healthy()
+                && !found.diagnosis().concernsClients()
+                && found.diagnosis().offers().isEmpty()) {
             // the audit log is large, so it is read only if there is something to explain
             List<String> commands = found.commandsWithUnknownEffects();
             return commands.isEmpty()

@@ -56,15 +56,20 @@ final class HashesOverSsh {
                                 name, UncomparedMember.Reason.FAILED, "only root can compare the data"));
                     }
                 });
-        return refused.isEmpty() ? withLearners(compared(voters, answers), state) : new MemberHashes(0, Map.of(), RevisionGap.NONE, refused);
+        return refused.isEmpty()
+                ? withLearners(compared(voters, answers), state)
+                : new MemberHashes(0, Map.of(), RevisionGap.NONE, refused);
     }
 
     private static MemberHashes withLearners(MemberHashes voters, ClusterState state) {
         List<UncomparedMember> learners = state.members().stream()
                 .filter(member -> !member.votes())
-                .map(member -> new UncomparedMember(member.name(), UncomparedMember.Reason.LEARNER, "a learner does not report its hash"))
+                .map(member -> new UncomparedMember(
+                        member.name(), UncomparedMember.Reason.LEARNER, "a learner does not report its hash"))
                 .toList();
-        return voters.hashes().isEmpty() ? voters : new MemberHashes(voters.revision(), voters.hashes(), voters.gap(), learners);
+        return voters.hashes().isEmpty()
+                ? voters
+                : new MemberHashes(voters.revision(), voters.hashes(), voters.gap(), learners);
     }
 
     /** A linearizable read tells a member that lacks writes from one that is only late. */

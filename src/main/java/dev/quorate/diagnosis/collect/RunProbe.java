@@ -1,6 +1,5 @@
 package dev.quorate.diagnosis.collect;
 
-import java.util.regex.Pattern;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.ServiceStatus;
@@ -34,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -45,7 +45,7 @@ record RunProbe(Clock clock, Clock working, MissingDisks missingDisks) {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(10);
     private static final long FEW_WRITES = 10_000;
-private static final Pattern QUOTA_REACHED = Pattern.compile("NOSPACE|etcdserver: no space");
+    private static final Pattern QUOTA_REACHED = Pattern.compile("NOSPACE|etcdserver: no space");
 
     RunEvidence of(
             ClusterSpec cluster,
@@ -294,8 +294,9 @@ private static final Pattern QUOTA_REACHED = Pattern.compile("NOSPACE|etcdserver
             throws InterruptedException {
         Map<String, RecentErrors> logs = new HashMap<>();
         List<String> failing = down.stream().map(NodeLayout::name).toList();
-        Map<String, HostReply<List<String>>> tails = HostAnswers.await(answering, working, LOG_TIMEOUT, RunProbe::logTail);
-tails.forEach((name, answer) -> {
+        Map<String, HostReply<List<String>>> tails =
+                HostAnswers.await(answering, working, LOG_TIMEOUT, RunProbe::logTail);
+        tails.forEach((name, answer) -> {
             List<String> log = answer.value().orElse(List.of());
             if (!log.isEmpty()) {
                 logs.put(
@@ -309,8 +310,16 @@ tails.forEach((name, answer) -> {
             }
         });
         if (down.isEmpty()) {
-            search(problems, answering, LOG_TIMEOUT, HostFact.Kind.UNKNOWN,
-                    layout -> mayReturn(layout, Optional.ofNullable(tails.get(layout.name())).flatMap(HostReply::value).orElse(List.of())));
+            search(
+                    problems,
+                    answering,
+                    LOG_TIMEOUT,
+                    HostFact.Kind.UNKNOWN,
+                    layout -> mayReturn(
+                            layout,
+                            Optional.ofNullable(tails.get(layout.name()))
+                                    .flatMap(HostReply::value)
+                                    .orElse(List.of())));
         }
         return logs;
     }

@@ -1,16 +1,16 @@
 package dev.quorate.diagnosis.collect;
 
-import java.util.regex.Pattern;
-import java.nio.file.Path;
-import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.cluster.log.LogReason;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -43,18 +43,23 @@ record StopReasons(Map<String, String> unit, List<String> log, String mount) {
     static List<HostFact> atNextBoot(NodeLayout layout, List<String> log) throws InterruptedException {
         String noAddress = ".*" + Pattern.quote(layout.member().address()) + "]?:\\d+: bind: " + NO_ADDRESS + ".*";
         List<String> failures = log.stream()
-                .filter(line -> line.contains(NO_ADDRESS) ? line.matches(noAddress) : line.contains("mkdir ") && line.matches(NO_DIRECTORY))
+                .filter(line -> line.contains(NO_ADDRESS)
+                        ? line.matches(noAddress)
+                        : line.contains("mkdir ") && line.matches(NO_DIRECTORY))
                 .toList();
         return failures.isEmpty() || !layout.spec().service().hasUnits()
                 ? List.of()
-                : read(layout.node(), failures).atNextBoot(layout.spec().service().additions());
+                : read(layout.node(), failures)
+                        .atNextBoot(layout.spec().service().additions());
     }
 
     /** Paths that a shell or systemd would not take literally get no command. */
     List<HostFact> atNextBoot(Path dropIns) {
         return log.stream()
-                .flatMap(line -> early(line).map(_ -> HostFact.of("boot-network", dropIns))
-                        .or(() -> beforeMount(line).map(_ -> HostFact.of("boot-mount", dropIns, mount))).stream())
+                .flatMap(line -> early(line)
+                        .map(_ -> HostFact.of("boot-network", dropIns))
+                        .or(() -> beforeMount(line).map(_ -> HostFact.of("boot-mount", dropIns, mount)))
+                        .stream())
                 .filter(fact -> fact.details().stream().allMatch(path -> path.matches("[\\w/.@-]+")))
                 .distinct()
                 .toList();
@@ -67,14 +72,16 @@ record StopReasons(Map<String, String> unit, List<String> log, String mount) {
                         "findmnt", "-nfo", "TARGET", "-T", node.dataDirectory().toString()))
                 .text()
                 .strip();
-        return new StopReasons(
-                        ServiceStatus.facts(shown.stream()), log, mount);
+        return new StopReasons(ServiceStatus.facts(shown.stream()), log, mount);
     }
 
     List<HostFact> problems() {
         Optional<HostFact> found = switch (value("ActiveState")) {
             case "inactive" -> stoppedBySystemd() ? bound() : signal();
-            case "failed" -> early(LogReason.of(log)).or(() -> beforeMount(LogReason.of(log))).or(this::notRestarted);
+            case "failed" ->
+                early(LogReason.of(log))
+                        .or(() -> beforeMount(LogReason.of(log)))
+                        .or(this::notRestarted);
             default -> Optional.empty();
         };
         return found.stream().toList();
@@ -106,9 +113,7 @@ record StopReasons(Map<String, String> unit, List<String> log, String mount) {
     private Optional<HostFact> early(String reason) {
         // After= alone has no effect unless something else wants that target.
         boolean waits = value("After").contains(ONLINE) && (value("Wants") + value("Requires")).contains(ONLINE);
-        return reason.contains(NO_ADDRESS) && !waits
-                ? Optional.of(HostFact.of("before-network"))
-                : Optional.empty();
+        return reason.contains(NO_ADDRESS) && !waits ? Optional.of(HostFact.of("before-network")) : Optional.empty();
     }
 
     private Optional<HostFact> beforeMount(String reason) {

@@ -106,7 +106,7 @@ public final class Detectors {
             always(PeerDetectors::unresolvedNames),
             always(PeerDetectors::unstableLinks),
             withQuorum(PrecautionDetector::missing),
-withoutQuorum(QuorumDetectors::diskFull),
+            withoutQuorum(QuorumDetectors::diskFull),
             withoutQuorum(QuorumDetectors::hostsUnknown),
             withoutQuorum(QuorumDetectors::leaderless),
             withoutQuorum(QuorumDetectors::misconfigured),

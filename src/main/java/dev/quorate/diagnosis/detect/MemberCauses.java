@@ -109,8 +109,8 @@ final class MemberCauses {
         if (inRaft.isPresent()) {
             causes.add(Cause.fact(Kind.VOTE_DIFFERS, name, inRaft.get()));
         } else if (!member.votes()) {
-            causes.add(Cause.fact(
-                    Kind.LEARNER, name, "it is a learner, so it does not vote and refuses most requests"));
+            causes.add(
+                    Cause.fact(Kind.LEARNER, name, "it is a learner, so it does not vote and refuses most requests"));
         }
         if (!member.problem().isEmpty()) {
             causes.add(Cause.fact(

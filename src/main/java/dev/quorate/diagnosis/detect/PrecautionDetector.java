@@ -1,23 +1,23 @@
 package dev.quorate.diagnosis.detect;
 
-import dev.quorate.session.health.Role;
-import dev.quorate.diagnosis.evidence.MemberEvidence;
-import dev.quorate.cluster.advice.Loss;
-import dev.quorate.diagnosis.evidence.CurrentKeys;
-import dev.quorate.model.nodeconfig.Setting;
-import dev.quorate.cluster.node.OwnerTask;
-import dev.quorate.cluster.node.MemberOwner;
-import dev.quorate.kernel.output.Quoting;
-import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.advice.Action;
-import dev.quorate.session.health.MemberState;
-import dev.quorate.session.health.ClusterState;
+import dev.quorate.cluster.advice.Loss;
+import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.CurrentKeys;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
-import java.util.stream.Stream;
-import java.util.Optional;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.Role;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds what will bring a fault back, or keeps a cluster from tolerating the next one, although all its members serve. */
 final class PrecautionDetector {
@@ -42,7 +42,9 @@ final class PrecautionDetector {
         return Problem.ifAny(
                 ProblemKind.PRECAUTION_MISSING,
                 all.stream().flatMap(each -> each.causes().stream()).toList(),
-                Repair.of(repairs -> all.stream().flatMap(each -> each.repair().plan(repairs).steps().stream()).toList()));
+                Repair.of(repairs -> all.stream()
+                        .flatMap(each -> each.repair().plan(repairs).steps().stream())
+                        .toList()));
     }
 
     private static Optional<Precaution> learner(ClusterState state) {
@@ -73,9 +75,12 @@ final class PrecautionDetector {
                 .filter(fact -> fact.is(HostFact.Kind.BOOT_ORDER))
                 .distinct()
                 .map(fact -> {
-                    List<String> names = evidence.names(member -> evidence.runProblems(member).contains(fact));
+                    List<String> names = evidence.names(
+                            member -> evidence.runProblems(member).contains(fact));
                     return new Precaution(
-                            names.stream().map(name -> Cause.fact(Cause.Kind.WARNING, name, fact.what())).toList(),
+                            names.stream()
+                                    .map(name -> Cause.fact(Cause.Kind.WARNING, name, fact.what()))
+                                    .toList(),
                             Repair.of(Action.DELAY_START, names, Quoting.of(fact.command()), fact.remedy()));
                 });
     }
@@ -87,20 +92,29 @@ final class PrecautionDetector {
                 || !allHave(evidence, Setting.AUTO_COMPACTION_RETENTION, "0?[hms]?")
                 || evidence.client().serving().deletion().found().isPresent()
                 || CurrentKeys.fillDatabase(evidence)
-                || owner.filter(found -> found.issuer() == MemberOwner.Issuer.KUBEADM).isPresent()) {
+                || owner.filter(found -> found.issuer() == MemberOwner.Issuer.KUBEADM)
+                        .isPresent()) {
             return Optional.empty();
         }
         String option = Setting.AUTO_COMPACTION_RETENTION.flag()
                 + (allHave(evidence, Setting.AUTO_COMPACTION_MODE, "revision") ? "=1000" : "=1h");
         Repair repair = owner.stream().allMatch(found -> found.allows(OwnerTask.CONFIGURE))
-                ? Repair.of(repairs -> List.of(repairs.step(Action.ENABLE_COMPACTION, option).losing(Loss.of(Loss.Kind.HISTORY))))
-                : Repair.of(Action.CHANGE_SETTING, MemberEvidence.names(evidence.members()), "set %s and restart one member at a time".formatted(option));
+                ? Repair.of(repairs ->
+                        List.of(repairs.step(Action.ENABLE_COMPACTION, option).losing(Loss.of(Loss.Kind.HISTORY))))
+                : Repair.of(
+                        Action.CHANGE_SETTING,
+                        MemberEvidence.names(evidence.members()),
+                        "set %s and restart one member at a time".formatted(option));
         return Optional.of(new Precaution(
-                List.of(Cause.fact(Cause.Kind.SETTING, "auto-compaction is off, so the database can fill up again")), repair));
+                List.of(Cause.fact(Cause.Kind.SETTING, "auto-compaction is off, so the database can fill up again")),
+                repair));
     }
 
     private static boolean allHave(ClusterEvidence evidence, Setting setting, String pattern) {
         return evidence.members().stream()
-                .allMatch(member -> evidence.settings().effective(member.name(), setting).filter(entry -> entry.value().matches(pattern)).isPresent());
+                .allMatch(member -> evidence.settings()
+                        .effective(member.name(), setting)
+                        .filter(entry -> entry.value().matches(pattern))
+                        .isPresent());
     }
 }

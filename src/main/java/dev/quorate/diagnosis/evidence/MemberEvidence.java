@@ -207,7 +207,13 @@ public record MemberEvidence(
     public boolean wasRestartedMeanwhile() {
         return !hasProcess()
                 && restarts() > 0
-                && lastExit().filter(exit -> exit.kind() == ProcessExit.Kind.UNKNOWN || (exit.kind() == ProcessExit.Kind.STATUS && exit.retrying() && !exit.isBeforeProgram() && lastError().isEmpty())).isPresent();
+                && lastExit()
+                        .filter(exit -> exit.kind() == ProcessExit.Kind.UNKNOWN
+                                || (exit.kind() == ProcessExit.Kind.STATUS
+                                        && exit.retrying()
+                                        && !exit.isBeforeProgram()
+                                        && lastError().isEmpty()))
+                        .isPresent();
     }
 
     /** Whether it was added with a peer URL at which no etcd can be started. */

@@ -126,14 +126,15 @@ public record Substitutes(Planner planner) {
                 == 1;
         return same
                 ? changes.getFirst()
-                        .map(change ->
-                                repairs().step(Action.CHANGE_SETTING, sharing(change), change.remedy()))
+                        .map(change -> repairs().step(Action.CHANGE_SETTING, sharing(change), change.remedy()))
                 : Optional.empty();
     }
 
     /** Of the members in a crash loop, some have a process at any moment. */
     private List<String> sharing(HostFact change) {
-        return evidence().names(member -> evidence().changesOf(member).stream().anyMatch(other -> other.remedy().equals(change.remedy())));
+        return evidence()
+                .names(member -> evidence().changesOf(member).stream()
+                        .anyMatch(other -> other.remedy().equals(change.remedy())));
     }
 
     /** What must precede a start after which etcd has exited {@code exits} times. A remedy that needs other members may not work. */

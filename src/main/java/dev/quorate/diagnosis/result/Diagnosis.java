@@ -97,7 +97,9 @@ public record Diagnosis(
 
     /** The {@link #steps} that a healthy cluster does not need now, but that prevent its next outage. Only a person decides on them. */
     public List<Advice> offers() {
-        return healthy() ? steps().stream().filter(step -> step.action().isPrecaution()).toList() : List.of();
+        return healthy()
+                ? steps().stream().filter(step -> step.action().isPrecaution()).toList()
+                : List.of();
     }
 
     /** The steps of all options. */

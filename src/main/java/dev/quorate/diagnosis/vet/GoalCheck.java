@@ -52,7 +52,8 @@ record GoalCheck(Planner planner) {
     private RepairOptions start(Advice start, RepairOptions options) {
         List<MemberEvidence> stopped = evidence().members(MemberCondition.STOPPED::equals);
         int most = evidence().members().stream().mapToInt(this::sameExits).max().orElse(0);
-        int exits = stopped.stream().mapToInt(member -> member.wasRestartedMeanwhile() ? most : sameExits(member))
+        int exits = stopped.stream()
+                .mapToInt(member -> member.wasRestartedMeanwhile() ? most : sameExits(member))
                 .min()
                 .orElse(0);
         if (exits < 2) {
@@ -60,10 +61,14 @@ record GoalCheck(Planner planner) {
         }
         Advice fix = planner.substitutes().before(start, exits);
         // That step ends with a restart, and systemd is trying one anyway.
-        boolean complete = fix.action() == Action.CHANGE_SETTING && stopped.stream().allMatch(member -> member.restarts() > 0);
-        RepairOptions first = complete ? RepairOptions.of(fix) : RepairOptions.of(options.all().getFirst().rest()).precededBy(List.of(fix, start.onlyIf(Precondition.Kind.CAUSE_FIXED)));
-return first
-                .or(new RuntimeCheck(planner.repairs()).of(planner.substitutes().rebuilds(Optional.empty())))
+        boolean complete =
+                fix.action() == Action.CHANGE_SETTING && stopped.stream().allMatch(member -> member.restarts() > 0);
+        RepairOptions first = complete
+                ? RepairOptions.of(fix)
+                : RepairOptions.of(options.all().getFirst().rest())
+                        .precededBy(List.of(fix, start.onlyIf(Precondition.Kind.CAUSE_FIXED)));
+        return first.or(new RuntimeCheck(planner.repairs())
+                        .of(planner.substitutes().rebuilds(Optional.empty())))
                 .or(options.alternatives());
     }
 

@@ -18,8 +18,6 @@ import java.util.TreeMap;
  */
 public record DropIns(Map<Path, String> texts) {
 
-    
-
     private static final String SERVICE = ".service";
     private static final String DIRECTORY = ".service.d";
     private static final String ALL = "service.d";

@@ -91,7 +91,8 @@ public record FoundSettings(
 
     /** etcd gets what a script computes, and not the expression that a fault quotes. */
     FoundSettings withoutFaultsOfComputedValues() {
-        List<String> certain = faults.stream().filter(fault -> !ShellWords.isComputed(fault)).toList();
+        List<String> certain =
+                faults.stream().filter(fault -> !ShellWords.isComputed(fault)).toList();
         Set<String> refused = new HashSet<>(refusals);
         refused.retainAll(certain);
         return new FoundSettings(form, settings, others, certain, refused, keeper);

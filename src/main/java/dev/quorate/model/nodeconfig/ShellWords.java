@@ -63,9 +63,9 @@ final class ShellWords {
                 escaped();
             } else if (character == '$' && quote != '\'') {
                 reference();
-} else if (character == '`' && quote != '\'') {
-printed();
-} else if (quote != 0) {
+            } else if (character == '`' && quote != '\'') {
+                printed();
+            } else if (quote != 0) {
                 quoted(character);
             } else {
                 unquoted(character);

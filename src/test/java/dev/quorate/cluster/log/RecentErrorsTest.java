@@ -33,7 +33,11 @@ class RecentErrorsTest {
 
     @Test
     void whatFailsDuringACleanStopIsNoCause() {
-        List<String> log = List.of(START, "failed to dial 1a on stream Message (peer 1a failed to find local node 2b)", "Stopping etcd.service - etcd...", "failed to find member 1a in cluster 3c");
+        List<String> log = List.of(
+                START,
+                "failed to dial 1a on stream Message (peer 1a failed to find local node 2b)",
+                "Stopping etcd.service - etcd...",
+                "failed to find member 1a in cluster 3c");
 
         assertThat(RecentErrors.ofFailing(log, NOW).telling()).isEmpty();
     }

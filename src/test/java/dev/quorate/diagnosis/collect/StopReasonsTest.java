@@ -1,10 +1,10 @@
 package dev.quorate.diagnosis.collect;
 
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.cluster.node.HostFact;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,9 +42,14 @@ class StopReasonsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"After=network.target, 1", "After=network-online.target, 1", "After=network-online.target Wants=network-online.target, 0"})
+    @CsvSource({
+        "After=network.target, 1",
+        "After=network-online.target, 1",
+        "After=network-online.target Wants=network-online.target, 0"
+    })
     void anEarlyStartCanRecurUntilTheUnitWaits(String unit, int facts) {
-        var reasons = new StopReasons(ServiceStatus.facts(Stream.of(unit.split(" "))), List.of("bind: cannot assign requested address"), "/");
+        var reasons = new StopReasons(
+                ServiceStatus.facts(Stream.of(unit.split(" "))), List.of("bind: cannot assign requested address"), "/");
 
         assertThat(reasons.atNextBoot(Path.of("/etc/etcd.service.d"))).hasSize(facts);
     }

@@ -1,6 +1,5 @@
 package dev.quorate.diagnosis.rules;
 
-import dev.quorate.kernel.command.DryRunResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.ServiceStatus;
@@ -19,6 +18,7 @@ import dev.quorate.diagnosis.evidence.ExpiredCertificate;
 import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.kernel.command.DryRunResult;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -170,11 +170,15 @@ class RunRulesTest {
                 .add(Optional.empty(), dead, "", Optional.of(MemberFixtures.restarting("")))
                 .unanswering(MemberFixtures.restarting("panic: nil pointer"));
         var change = List.of(HostFact.of("reversible-change", "/etc/etcd.env", "cipher-suites"));
-        cluster.runs = new RunEvidence(new RunReports(Map.of("etcd1", change, "etcd2", change, "etcd3", change), Map.of()), Optional.empty());
+        cluster.runs = new RunEvidence(
+                new RunReports(Map.of("etcd1", change, "etcd2", change, "etcd3", change), Map.of()), Optional.empty());
         var evidence = cluster.evidence();
         var tried = evidence.records().with(List.of(), Map.of("cluster up prod --start-only", DryRunResult.CHANGES));
 
         assertThat(DiagnosisRules.assess(evidence.with(tried)).diagnosis().advice())
-                .singleElement().extracting(Advice::text).asString().contains("etcd1, etcd2, etcd3", "cipher-suites");
+                .singleElement()
+                .extracting(Advice::text)
+                .asString()
+                .contains("etcd1, etcd2, etcd3", "cipher-suites");
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.change.runtime.systemd;
 
-import dev.quorate.model.nodeconfig.DropIns;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.PresentFile;
@@ -10,13 +9,13 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.step.host.ContentComparison;
 import dev.quorate.change.step.host.WantedFile;
-import dev.quorate.cluster.definition.StartGuard;
 import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.ServiceUnit;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.DropIns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.quorate.feature.admin.space;
 
-import java.util.Comparator;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.Keys;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,7 +21,7 @@ record PrefixSizes(KeyPartition keys) {
 
     private static final int SMALL_BYTES = 10_000;
     private static final int MAX_AT_ONCE = 32;
-private static final int MAX_LISTED = 1_000;
+    private static final int MAX_LISTED = 1_000;
 
     /** For the current keys that begin with {@code prefix}. */
     static PrefixSizes of(Keys keys, Bytes prefix) throws InterruptedException {

@@ -200,7 +200,7 @@ final class AssessedClusters {
         Adoption adoption = unknown.find(invocation, shared.clusterHosts());
         if (!adoption.isGuess()) {
             adoption.uninspected().forEach((address, why) -> invocation.note(Adoption.assumed(address, why)));
-        onFound.accept(adoption);
+            onFound.accept(adoption);
         }
         Optional<FoundRecord> recorded = adoption.sharedRecord(shared.clusterHosts());
         String name =

@@ -181,7 +181,9 @@ class SystemdHostIT {
                 .doesNotContain("/srv/before");
 
         failing("edited", "ExecStart=/bin/sh -c '" + serving + "; journalctl --sync; sleep 1; kill -9 0'");
-        failing("edited", "ExecStart=/bin/sh -c '" + serving.replace("=a", "=b") + "; journalctl --sync; sleep 1; exit 2'");
+        failing(
+                "edited",
+                "ExecStart=/bin/sh -c '" + serving.replace("=a", "=b") + "; journalctl --sync; sleep 1; exit 2'");
 
         assertThat(host.output(search)).as("after a run that crashed at once").contains("variable ETCD_NAME=a");
     }
