@@ -178,6 +178,23 @@ class OperationRunnerTest {
     }
 
     @Test
+    void aTerminalGetsTheTargetAndTheRiskOnceAndTheStepsOnRequest() throws Exception {
+        FakeInvocation invocation = line().withBriefNotes().typing("?", "yes");
+
+        runner().run(invocation, cluster, new RaiseFlag(true));
+
+        assertThat(String.join("\n", invocation.notes()))
+                .startsWith("Plan: cluster flag\n  Cluster  prod, etcd "
+                        + cluster.spec().etcd().version())
+                .contains(
+                        cluster.member("etcd3").address(),
+                        cluster.document().file().toString(),
+                        "raise flag on all 3 members")
+                .containsOnlyOnce("flags will fly");
+        assertThat(invocation.written()).containsOnlyOnce("Raise flag on etcd1, etcd2 and etcd3");
+    }
+
+    @Test
     void changesNothingWithoutAYes() {
         FakeInvocation invocation = line().atTerminal().typing("no");
 
