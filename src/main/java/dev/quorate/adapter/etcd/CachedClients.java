@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /**
  * Reuses clients during an operation of many steps. Connecting again with the same settings reuses the existing
- * connections, and closing a returned client leaves them open. Closing this factory closes them all.
+ * connections, and closing a returned client leaves them open. Closing this factory closes them all, except those that it
+ * {@linkplain EtcdClientFactory#sharing shares}.
  */
 public final class CachedClients implements EtcdClientFactory, AutoCloseable {
 
@@ -23,7 +24,7 @@ public final class CachedClients implements EtcdClientFactory, AutoCloseable {
     }
 
     private CachedClients(EtcdClientFactory clients, boolean dryRun) {
-        this.clients = clients;
+        this.clients = clients.sharing();
         this.dryRun = dryRun;
     }
 

@@ -1,5 +1,10 @@
 package dev.quorate.adapter.etcd;
 
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.io.IOException;
+import dev.quorate.base.environment.SmallFile;
+import java.util.stream.Stream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -89,7 +94,23 @@ public record EtcdSettings(
             this(caCertificate, certificate, key, skipVerify, false);
         }
 
-        /** Whether a file is given or TLS is requested, so that endpoints without a scheme use TLS. */
+        /** The contents of the files; empty if one cannot be read, which a client reports. */
+public Optional<List<Bytes>> contents() {
+List<Bytes> contents = new ArrayList<>();
+try {
+for (Path file : Stream.of(caCertificate, certificate, key).flatMap(Optional::stream).toList()) {
+if (!Files.isRegularFile(file)) {
+return Optional.empty(); // a pipe can be read only once
+}
+contents.add(Bytes.wrap(SmallFile.read(file)));
+}
+} catch (IOException _) {
+return Optional.empty();
+}
+return Optional.of(contents);
+}
+
+/** Whether a file is given or TLS is requested, so that endpoints without a scheme use TLS. */
         public boolean configured() {
             return asked || caCertificate.isPresent() || certificate.isPresent() || key.isPresent();
         }

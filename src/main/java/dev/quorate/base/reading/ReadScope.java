@@ -112,7 +112,12 @@ public final class ReadScope implements AutoCloseable {
         return topics;
     }
 
-    /** What {@code owner} keeps until the outermost scope is closed. */
+    /** A {@link #value} that holds connections. */
+public interface Resource {
+void release();
+}
+
+/** What {@code owner} keeps until the outermost scope is closed. */
     public <T> T value(Object owner, Class<T> type, Supplier<T> initial) {
         return type.cast(values.computeIfAbsent(owner, _ -> initial.get()));
     }
@@ -122,7 +127,8 @@ public final class ReadScope implements AutoCloseable {
         open = false;
         CURRENT.set(outer);
         if (outer == null) {
-            values.clear();
+            values.values().stream().filter(Resource.class::isInstance).map(Resource.class::cast).forEach(Resource::release);
+values.clear();
         }
     }
 }

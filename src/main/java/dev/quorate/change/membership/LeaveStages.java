@@ -1,5 +1,6 @@
 package dev.quorate.change.membership;
 
+import dev.quorate.cluster.node.SharedProbe;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.identity.CheckHostIdentity;
@@ -152,7 +153,7 @@ public record LeaveStages(
     }
 
     public static SaveSnapshot.Progress removalOf(MemberIdentity member) {
-        return client -> member.among(RunningCluster.probe(client).listed()).isPresent()
+        return client -> member.among(SharedProbe.of(client).listed()).isPresent()
                 ? Optional.empty()
                 : Optional.of(member.name() + " is not a member");
     }

@@ -44,15 +44,7 @@ final class ClientPool {
     private record Key(EtcdSettings settings, List<Bytes> contents) {
         /** Empty if a file cannot be read, which the client reports. */
         static Optional<Key> of(EtcdSettings settings) {
-            List<Bytes> contents = new ArrayList<>();
-            try {
-                for (Path file : files(settings)) {
-                    contents.add(Bytes.wrap(SmallFile.read(file)));
-                }
-            } catch (IOException e) {
-                return Optional.empty();
-            }
-            return Optional.of(new Key(settings, contents));
+            return settings.tls().contents().map(contents -> new Key(settings, contents));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.LoopbackRule;
@@ -35,7 +36,7 @@ final class Channels implements AutoCloseable {
     private final TunnelFallback fallback;
     private final ChannelMaker maker;
     private final PageReader pages;
-    private final Map<Endpoint, EndpointChannel> channels = new LinkedHashMap<>();
+    private final Map<Endpoint, EndpointChannel> channels;
     private final Set<Endpoint> withoutStreams = ConcurrentHashMap.newKeySet();
     private final Set<Endpoint> suspects = ConcurrentHashMap.newKeySet();
 
@@ -43,7 +44,7 @@ final class Channels implements AutoCloseable {
     private final Map<List<Endpoint>, List<Endpoint>> usableOf = new ConcurrentHashMap<>();
 
     private volatile @Nullable Endpoint lastGood;
-    private boolean closed;
+    private final AtomicBoolean closed;
 
     Channels(EtcdSettings settings, Tunnels tunnels, PagePorts ports) {
         this.settings = settings;
@@ -52,7 +53,21 @@ final class Channels implements AutoCloseable {
         this.fallback = tunnels.fallback();
         this.maker = new ChannelMaker(settings, security);
         this.pages = new PageReader(new HttpPages(security), settings.timeouts().command(), ports);
-    }
+this.channels = new LinkedHashMap<>();
+this.closed = new AtomicBoolean();
+}
+
+/** Uses the connections of {@code owner}, whose settings differ at most in their endpoints. */
+Channels(Channels owner, EtcdSettings settings, Tunnels tunnels) {
+this.settings = settings;
+this.security = owner.security;
+this.tunnels = tunnels;
+this.fallback = tunnels.fallback();
+this.maker = owner.maker;
+this.pages = owner.pages;
+this.channels = owner.channels;
+this.closed = owner.closed;
+}
 
     /**
      * A ready channel to one of {@code endpoints}: the one that last worked if it is still connected, else the first to
@@ -195,7 +210,7 @@ final class Channels implements AutoCloseable {
 
     List<Endpoint> connected() {
         List<EndpointChannel> open;
-        synchronized (this) {
+        synchronized (channels) {
             open = List.copyOf(channels.values());
         }
         return open.stream()
@@ -221,7 +236,7 @@ final class Channels implements AutoCloseable {
      */
     void reconnect(List<Endpoint> endpoints) {
         List<EndpointChannel> open;
-        synchronized (this) {
+        synchronized (channels) {
             open = endpoints.stream()
                     .map(channels::get)
                     .filter(Objects::nonNull)
@@ -274,8 +289,8 @@ final class Channels implements AutoCloseable {
     @Override
     public void close() {
         List<EndpointChannel> open;
-        synchronized (this) {
-            closed = true;
+        synchronized (channels) {
+            closed.set(true);
             open = List.copyOf(channels.values());
         }
         open.forEach(EndpointChannel::close);
@@ -296,10 +311,12 @@ final class Channels implements AutoCloseable {
         return order;
     }
 
-    private synchronized EndpointChannel of(Endpoint endpoint) {
-        if (closed) {
+    private EndpointChannel of(Endpoint endpoint) {
+synchronized (channels) {
+if (closed.get()) {
             throw new Interruption("the connection was closed", Hint.NONE, null);
         }
         return channels.computeIfAbsent(endpoint, key -> new EndpointChannel(key, maker, tunnels));
+}
     }
 }

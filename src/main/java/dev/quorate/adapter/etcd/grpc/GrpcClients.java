@@ -1,5 +1,6 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
@@ -24,7 +25,12 @@ public record GrpcClients(Tunnels tunnels, PagePorts ports) implements EtcdClien
         return new GrpcClients(tunnels, others);
     }
 
-    /** Starts to load the transport on another thread, for a program that will connect soon. */
+    @Override
+public EtcdClientFactory sharing() {
+return ReadScope.current().map(scope -> scope.value(this, SharedChannels.class, () -> new SharedChannels(this))).map(EtcdClientFactory.class::cast).orElse(this);
+}
+
+/** Starts to load the transport on another thread, for a program that will connect soon. */
     public static void preload() {
         NettyStart.begin();
     }

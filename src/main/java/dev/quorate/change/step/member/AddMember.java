@@ -127,8 +127,8 @@ public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean
     public void apply() throws InterruptedException {
         PeerUrls urls = PeerUrls.of(newcomer.peerUrls());
         try (EtcdClient client = cluster.connect()) {
-            cluster.change(client, () -> {
-                if (newcomer.among(client.membership().list(true).members()).isEmpty()) {
+            cluster.changeMembers(client, members -> {
+if (newcomer.among(members).isEmpty()) {
                     client.membership().add(urls, newcomer.learns());
                 }
             });

@@ -34,7 +34,7 @@ public record CheckRejoin(
 
     @Override
     public StepState inspect() throws InterruptedException {
-        ClusterState state = others.probe();
+        ClusterState state = others.sharedProbe();
         Optional<StepState.Blocked> ahead = ownWrites.refusal(leaving, state, others);
         if (ahead.isPresent()) {
             return ahead.get();

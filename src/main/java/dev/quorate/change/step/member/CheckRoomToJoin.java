@@ -28,7 +28,7 @@ public record CheckRoomToJoin(Node node, RunningCluster others) implements Check
 
     @Override
     public StepState inspect() throws InterruptedException {
-        long database = others.probe().members().stream()
+        long database = others.sharedProbe().members().stream()
                 .flatMap(member -> member.status().stream())
                 .mapToLong(EndpointStatus::dbSize)
                 .max()

@@ -57,10 +57,13 @@ public final class JoinedData {
      * @throws OperatorException if it has applied them, but lacks writes
      */
     public boolean isApplying(EtcdClient client, Member learner) throws InterruptedException {
-        if (source.isEmpty()) {
-            source = first(client, client.endpoints()).value();
-        }
-        Optional<EndpointStatus> own = status(client, learner).flatMap(Reply::value);
+        Optional<EndpointStatus> own;
+try (var answer = client.ask(() -> status(client, learner))) {
+if (source.isEmpty()) {
+source = first(client, client.endpoints()).value();
+}
+own = answer.get().flatMap(Reply::value);
+}
         if (source.isEmpty() || own.isEmpty()) {
             return seenBehind;
         }

@@ -24,7 +24,7 @@ public record MoveLeader(String member, RunningCluster cluster) implements Step 
 
     @Override
     public StepState inspect() throws InterruptedException {
-        ClusterState state = cluster.probe();
+        ClusterState state = cluster.sharedProbe();
         if (endpoint(state, member).isEmpty()) {
             return StepState.done("not the leader");
         }

@@ -37,8 +37,9 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
 
     @Override
     public StepState inspect() throws InterruptedException {
-        try (EtcdClient client = cluster.connect()) {
-            List<Member> members = RunningCluster.members(client);
+        try (EtcdClient client = cluster.connect();
+var probed = client.ask(() -> cluster.afterElection(client))) {
+List<Member> members = RunningCluster.members(client);
             Optional<MemberConflict> unclear =
                     leaving.managed().flatMap(node -> MemberConflict.unclearName(new JoiningMember(node), members));
             if (unclear.isPresent()) {
@@ -51,7 +52,7 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
                         .<StepState>map(MemberConflict::blocked)
                         .orElse(StepState.done("not a member"));
             }
-            ClusterState state = cluster.afterElection(client);
+            ClusterState state = probed.get();
             Optional<StepState.Blocked> login = LoginCheck.refusalOfMemberChange(cluster, state);
             if (login.isPresent()) {
                 return login.get();
@@ -83,9 +84,7 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            cluster.change(
-                    client,
-                    () -> leaving.among(client.membership().list(true).members())
+            cluster.changeMembers(client, members -> leaving.among(members)
                             .ifPresent(member -> client.membership().remove(member.id())));
         }
     }
