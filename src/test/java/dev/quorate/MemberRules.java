@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import dev.quorate.adapter.remote.FileChange;
 import dev.quorate.change.operation.ClusterOperation;
 import java.util.Set;
 import java.util.TreeSet;
@@ -79,8 +80,9 @@ abstract class MemberRules {
         Set<String> writing = new TreeSet<>();
         for (JavaClass type : PROGRAM.that(not(inPackage("adapter")))) {
             if (type.getAccessesFromSelf().stream()
-                    .anyMatch(access -> access.getTargetOwner().getSimpleName().equals("HostFiles")
-                            && access.getName().matches("write.*|upload.*|link"))) {
+                    .anyMatch(access -> (access.getTargetOwner().getSimpleName().equals("HostFiles")
+                                    && access.getName().matches("write.*|upload.*|link"))
+                            || access.getTargetOwner().isEquivalentTo(FileChange.Write.class))) {
                 writing.add(type.getName().replaceAll(".*\\.|\\$.*", ""));
             }
         }

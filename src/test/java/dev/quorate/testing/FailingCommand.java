@@ -30,10 +30,10 @@ public record FailingCommand(
 
     /** These are answered without the host. */
     private static final Set<String> LOCAL =
-            Set.of("name", "root", "isDistant", "ask", "files", "services", "equals", "hashCode", "toString");
+            Set.of("name", "root", "isDistant", "ask", "survey", "files", "services", "equals", "hashCode", "toString");
 
-    /** These only call another method, which is the command. */
-    private static final Set<String> SHORTHANDS = Set.of("output", "exists", "presentText");
+    /** These only call other methods, which are the commands. So each of several changes to files can be the one that fails. */
+    private static final Set<String> SHORTHANDS = Set.of("output", "exists", "presentText", "changeFiles");
 
     public FailingCommand(String member, int number, boolean afterEffect) {
         this(member, number, afterEffect, new CopyOnWriteArrayList<>(), new AtomicBoolean());
@@ -72,6 +72,7 @@ public record FailingCommand(
                     return switch (call(real, method, arguments)) {
                         case HostFiles files -> wrap(HostFiles.class, files, host);
                         case Services services -> wrap(Services.class, services, host);
+                        case null -> null;
                         case Object other -> other;
                     };
                 }));
@@ -80,7 +81,7 @@ public record FailingCommand(
     private Object send(Object real, String host, Method method, Object[] arguments) throws Throwable {
         boolean fails = host.equals(member) && count(method, arguments) == number;
         if (!fails || afterEffect) {
-            if (real instanceof Services && method.getName().matches("stop|kill|restart")) {
+            if (real instanceof Services && method.getName().matches("stop|kill|killAndStop|restart")) {
                 stoppedAny.set(true);
             }
             Object result = call(real, method, arguments);

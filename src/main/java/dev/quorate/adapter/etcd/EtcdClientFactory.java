@@ -17,11 +17,11 @@ public interface EtcdClientFactory {
     }
 
     /** A factory whose clients share one connection to each member with the rest of the running change or repair, if this one can make such clients. */
-default EtcdClientFactory sharing() {
-return this;
-}
+    default EtcdClientFactory sharing() {
+        return this;
+    }
 
-/** A client that stays with the cluster that answers first, and avoids {@code retired} members, if this factory can make one. */
+    /** A client that stays with the cluster that answers first, and avoids {@code retired} members, if this factory can make one. */
     default EtcdClient connect(EtcdSettings settings, RetiredMembers retired) {
         return connect(settings);
     }

@@ -1,14 +1,14 @@
 package dev.quorate.adapter.etcd;
 
-import java.nio.file.Files;
-import java.util.ArrayList;
-import java.io.IOException;
 import dev.quorate.base.environment.SmallFile;
-import java.util.stream.Stream;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Everything needed to connect to a cluster.
@@ -95,22 +95,24 @@ public record EtcdSettings(
         }
 
         /** The contents of the files; empty if one cannot be read, which a client reports. */
-public Optional<List<Bytes>> contents() {
-List<Bytes> contents = new ArrayList<>();
-try {
-for (Path file : Stream.of(caCertificate, certificate, key).flatMap(Optional::stream).toList()) {
-if (!Files.isRegularFile(file)) {
-return Optional.empty(); // a pipe can be read only once
-}
-contents.add(Bytes.wrap(SmallFile.read(file)));
-}
-} catch (IOException _) {
-return Optional.empty();
-}
-return Optional.of(contents);
-}
+        public Optional<List<Bytes>> contents() {
+            List<Bytes> contents = new ArrayList<>();
+            try {
+                for (Path file : Stream.of(caCertificate, certificate, key)
+                        .flatMap(Optional::stream)
+                        .toList()) {
+                    if (!Files.isRegularFile(file)) {
+                        return Optional.empty(); // a pipe can be read only once
+                    }
+                    contents.add(Bytes.wrap(SmallFile.read(file)));
+                }
+            } catch (IOException _) {
+                return Optional.empty();
+            }
+            return Optional.of(contents);
+        }
 
-/** Whether a file is given or TLS is requested, so that endpoints without a scheme use TLS. */
+        /** Whether a file is given or TLS is requested, so that endpoints without a scheme use TLS. */
         public boolean configured() {
             return asked || caCertificate.isPresent() || certificate.isPresent() || key.isPresent();
         }

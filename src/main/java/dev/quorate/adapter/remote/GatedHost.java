@@ -87,6 +87,14 @@ abstract sealed class GatedHost implements Host permits AuditedHost, ReadOnlyHos
     }
 
     @Override
+    public String changeFiles(List<FileChange> changes) throws InterruptedException {
+        String what = changes.stream().map(FileChange::text).collect(Collectors.joining("; "));
+        return changes.isEmpty()
+                ? ""
+                : changing(new HostChange(name(), what, List.of()), () -> host.changeFiles(changes), _ -> 0);
+    }
+
+    @Override
     public Services services() {
         return new GatedServices(host.services());
     }
@@ -266,6 +274,11 @@ abstract sealed class GatedHost implements Host permits AuditedHost, ReadOnlyHos
         @Override
         public void kill(String service) throws InterruptedException {
             changing("kill " + service, () -> services.kill(service));
+        }
+
+        @Override
+        public void killAndStop(String service) throws InterruptedException {
+            changing("kill and stop " + service, () -> services.killAndStop(service));
         }
 
         @Override

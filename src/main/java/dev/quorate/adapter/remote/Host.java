@@ -1,8 +1,10 @@
 package dev.quorate.adapter.remote;
 
 import dev.quorate.base.concurrent.Pending;
+import dev.quorate.base.concurrent.Survey;
 import dev.quorate.base.time.Sleeper;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Function;
 
 /** A machine to inspect and change. All calls block, have a time limit and end when interrupted. */
@@ -74,6 +76,22 @@ public interface Host {
     }
 
     HostFiles files();
+
+    /** Makes the changes in order; the first failure ends it. One command over SSH. Returns what the last has printed. */
+    default String changeFiles(List<FileChange> changes) throws InterruptedException {
+        String output = "";
+        for (FileChange change : changes) {
+            output = change.makeOn(this);
+        }
+        return output;
+    }
+
+    /** Makes a {@link Survey} if the host is distant. */
+    default void survey(List<Pending.Work<?>> queries) throws InterruptedException {
+        if (isDistant()) {
+            Survey.of(queries);
+        }
+    }
 
     /** The services that the host's own manager runs: systemd, or the supervisor of this machine. */
     Services services();

@@ -1,6 +1,7 @@
 package dev.quorate.adapter.remote;
 
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
 import java.nio.file.Path;
@@ -34,6 +35,17 @@ public record InspectedServices(Services services, Sleeper pause) implements Ser
     public void kill(String service) throws InterruptedException {
         Optional<Long> before = pid(status(service));
         judge(services::kill, service, after -> !after.alive() || !pid(after).equals(before));
+    }
+
+    /** A kill fails if the process has just exited, so the stop decides. */
+    @Override
+    public void killAndStop(String service) throws InterruptedException {
+        try {
+            services.killAndStop(service);
+        } catch (OperatorException e) {
+            Tolerated.failure("kill and stop " + service, e);
+            stop(service);
+        }
     }
 
     private static Optional<Long> pid(ServiceStatus status) {

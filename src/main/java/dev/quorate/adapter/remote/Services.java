@@ -40,6 +40,12 @@ public interface Services {
     /** Kills the service without a chance to shut down, like a crash. */
     void kill(String service) throws InterruptedException;
 
+    /** Kills the service, and keeps it from starting again. systemd does both in one command. */
+    default void killAndStop(String service) throws InterruptedException {
+        kill(service);
+        stop(service);
+    }
+
     /** Suspends the service: its process exists but does not respond. */
     void pause(String service) throws InterruptedException;
 

@@ -113,11 +113,11 @@ public final class ReadScope implements AutoCloseable {
     }
 
     /** A {@link #value} that holds connections. */
-public interface Resource {
-void release();
-}
+    public interface Resource {
+        void release();
+    }
 
-/** What {@code owner} keeps until the outermost scope is closed. */
+    /** What {@code owner} keeps until the outermost scope is closed. */
     public <T> T value(Object owner, Class<T> type, Supplier<T> initial) {
         return type.cast(values.computeIfAbsent(owner, _ -> initial.get()));
     }
@@ -127,8 +127,11 @@ void release();
         open = false;
         CURRENT.set(outer);
         if (outer == null) {
-            values.values().stream().filter(Resource.class::isInstance).map(Resource.class::cast).forEach(Resource::release);
-values.clear();
+            values.values().stream()
+                    .filter(Resource.class::isInstance)
+                    .map(Resource.class::cast)
+                    .forEach(Resource::release);
+            values.clear();
         }
     }
 }

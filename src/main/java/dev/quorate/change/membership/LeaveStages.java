@@ -1,6 +1,5 @@
 package dev.quorate.change.membership;
 
-import dev.quorate.cluster.node.SharedProbe;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.identity.CheckHostIdentity;
@@ -19,6 +18,7 @@ import dev.quorate.cluster.membership.MemberIdentity;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.node.SharedProbe;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.plan.CheckPreconditions;

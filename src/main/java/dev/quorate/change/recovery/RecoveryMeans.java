@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.backup.snapshot.HostDownload;
 import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -65,13 +66,13 @@ final class RecoveryMeans {
     }
 
     private Optional<Failure> findObstacle() throws InterruptedException {
-        try (EtcdClient client = cluster.connect()) {
+        try (EtcdClient client = cluster.connect();
+                var ports = Pending.of(
+                        !transfers.isEmpty(), () -> ParallelWork.onHosts(client.endpoints(), client::obstacleTo))) {
             if (!transfers.isEmpty()) {
                 tryTransfers();
             }
-            return ParallelWork.onHosts(client.endpoints(), client::obstacleTo).stream()
-                    .flatMap(Optional::stream)
-                    .findFirst();
+            return ports.get().stream().flatMap(Optional::stream).findFirst();
         } catch (OperatorException e) {
             return Optional.of(e.failure());
         } catch (IOException _) {

@@ -16,6 +16,7 @@ final class ReplaceData implements DestructiveStep {
     static final String TITLE = "replace data";
 
     private final StagedData data;
+    private boolean applied;
     private List<Path> parked = List.of();
 
     ReplaceData(StagedData data) {
@@ -35,6 +36,10 @@ final class ReplaceData implements DestructiveStep {
 
     @Override
     public StepState inspect() throws InterruptedException {
+        data.survey();
+        if (applied) {
+            parked = data.parked();
+        }
         return switch (data.progress()) {
             case REPLACED -> StepState.done("has its new data");
             case NOTHING -> new StepState.UnknownUntil(RestoreData.TITLE, "", data.changes());
@@ -49,17 +54,15 @@ final class ReplaceData implements DestructiveStep {
             return shared.get();
         }
         String why = data.joins() ? "the member will copy the new data from another member" : "the new data is ready";
-        try (var changes = data.node().host().ask(data::changes)) {
-            return data.node().status().inactive()
-                    ? StepState.needed(why, changes.get())
-                    : new StepState.UnknownUntil(StopMember.TITLE, "", changes.get());
-        }
+        return data.node().status().inactive()
+                ? StepState.needed(why, data.changes())
+                : new StepState.UnknownUntil(StopMember.TITLE, "", data.changes());
     }
 
     @Override
     public void apply() throws InterruptedException {
         data.replace();
-        parked = data.parked();
+        applied = true;
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.quorate.backup.snapshot.RestoreInput;
 import dev.quorate.backup.snapshot.RestoreRequest;
 import dev.quorate.base.job.ByteProgress;
 import dev.quorate.cluster.membership.JoiningMember;
+import dev.quorate.cluster.node.DataOwner;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
@@ -73,10 +74,12 @@ record RestoreData(
         RestoreInput input = snapshot.input().orElseThrow();
         Path copy = data.snapshot();
         AtomicReference<Path> file = new AtomicReference<>(copy);
-        ByteProgress.observed(upload.listener(), () -> file.set(input.provide(node.host(), copy)));
-        tools.on(node, data.directory()).restore(node.host(), request(input, Objects.requireNonNull(file.get())));
-        node.files().delete(copy);
-        data.complete();
+        try (var tool = node.host().ask(() -> tools.on(node, data.directory()));
+                var owner = node.host().ask(() -> DataOwner.of(node))) {
+            ByteProgress.observed(upload.listener(), () -> file.set(input.provide(node.host(), copy)));
+            tool.get().restore(node.host(), request(input, Objects.requireNonNull(file.get())));
+            data.complete(owner.get());
+        }
     }
 
     private RevisionBump revision() {

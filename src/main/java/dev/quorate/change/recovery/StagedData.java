@@ -1,8 +1,11 @@
 package dev.quorate.change.recovery;
 
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.FileChange;
 import dev.quorate.adapter.remote.HostFiles;
+import dev.quorate.adapter.remote.NewFile;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.cluster.node.DataOwner;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
@@ -76,6 +79,8 @@ final class StagedData {
             replaced = files().exists(receipt(PARKED));
             return replaced ? Progress.REPLACED : Progress.RESTORED;
         }
+        Path data = data();
+        node.host().survey(List.of(() -> files().exists(receipt(RESTORED)), () -> files().list(data)));
         if (!files().exists(receipt(RESTORED))) {
             return Progress.NOTHING;
         }
@@ -111,11 +116,13 @@ final class StagedData {
 
     /** Creates the directories for the files of the recovery, without what an interrupted restore has left in them. */
     void begin() throws InterruptedException {
+        List<FileChange> changes = new ArrayList<>();
         for (MemberStorage directory : directories()) {
-            directory.stage();
-            files().delete(restored(directory));
+            changes.addAll(directory.staging());
+            changes.add(new FileChange.Delete(restored(directory)));
         }
-        files().delete(snapshot());
+        changes.add(new FileChange.Delete(snapshot()));
+        node.host().changeFiles(changes);
     }
 
     /** Where the snapshot is copied to. */
@@ -126,8 +133,9 @@ final class StagedData {
     /** A free name among the files of the recovery, with which the file is deleted. */
     Path scratchFile() throws InterruptedException {
         Path file = directory().resolve("transfer-test");
-        directories().getFirst().stage();
-        files().delete(file);
+        List<FileChange> changes = new ArrayList<>(directories().getFirst().staging());
+        changes.add(new FileChange.Delete(file));
+        node.host().changeFiles(changes);
         return file;
     }
 
@@ -136,15 +144,28 @@ final class StagedData {
         return directory().resolve("survivor.db");
     }
 
-    /** Records that the new data is complete, and gives it to the member's user. */
-    void complete() throws InterruptedException {
-        Optional<FileAccess.Owner> owner = DataOwner.of(node).owner();
-        if (owner.isPresent()) {
-            for (MemberStorage directory : directories()) {
-                node.run(GIVE.changes(owner.get(), restored(directory))).orThrow();
-            }
+    /** Deletes the snapshot, gives the new data to the member's user, and then records that it is complete. */
+    void complete(DataOwner user) throws InterruptedException {
+        List<FileChange> changes = new ArrayList<>(List.of(new FileChange.Delete(snapshot())));
+        for (MemberStorage directory : directories()) {
+            Path data = restored(directory);
+            user.owner()
+                    .ifPresent(owner -> changes.add(new FileChange.Run(
+                            GIVE.changes(owner, data).called("give %s to %s".formatted(data, owner)))));
         }
-        write(RESTORED);
+        changes.add(writing(RESTORED));
+        node.host().changeFiles(changes);
+    }
+
+    /** Asks a distant host at once for all that a swap and its guards need. */
+    void survey() throws InterruptedException {
+        List<Pending.Work<?>> queries = new ArrayList<>(
+                List.of(node::status, this::progress, this::parked, () -> files().exists(receipt(PARKED))));
+        for (MemberStorage directory : directories()) {
+            queries.add(directory::clearing);
+            queries.add(() -> directory.fillingFrom(restored(directory)));
+        }
+        node.host().survey(queries);
     }
 
     /** The changes of {@link #replace}, as a plan shows them. */
@@ -164,40 +185,42 @@ final class StagedData {
 
     /** Moves the old data aside and the new data to its place. The member must be stopped. */
     void replace() throws InterruptedException {
-        if (joins) {
-            for (MemberStorage directory : directories()) {
-                directory.stage();
-                directory.clearForSwap();
-                directory.swapIn(restored(directory));
+        boolean cleared = !joins && files().exists(receipt(PARKED));
+        List<FileChange> changes = new ArrayList<>();
+        for (MemberStorage directory : directories()) {
+            if (joins) {
+                changes.addAll(directory.staging());
             }
-            write(PARKED);
-            return;
+            changes.addAll(cleared ? directory.clearingFor(restored(directory)) : directory.clearing());
         }
-        if (!files().exists(receipt(PARKED))) {
-            for (MemberStorage directory : directories()) {
-                directory.clearForSwap();
-            }
-            write(PARKED);
+        if (!joins && !cleared) {
+            changes.add(writing(PARKED));
         }
         for (MemberStorage directory : directories()) {
-            directory.swapIn(restored(directory));
+            changes.addAll(directory.fillingFrom(restored(directory)));
         }
+        if (joins) {
+            changes.add(writing(PARKED)); // the only sign that such a member is done
+        }
+        node.host().changeFiles(changes);
     }
 
     /** Undoes {@link #replace}. The member must be stopped. What it has in place of its old data is moved aside. */
     void putBack() throws InterruptedException {
-        if (files().exists(receipt(PARKED))) {
-            for (MemberStorage directory : directories()) {
-                givenUp(directory).clearForSwap();
-            }
-        }
-        files().delete(receipt(RESTORED));
-        files().delete(receipt(PARKED));
-        replaced = false;
+        boolean swapped = files().exists(receipt(PARKED));
+        List<FileChange> changes = new ArrayList<>();
         for (MemberStorage directory : directories()) {
-            givenUp(directory).swapIn(directory.parked());
-            files().delete(directory.parked());
+            changes.addAll(
+                    swapped ? givenUp(directory).clearing() : givenUp(directory).clearingFor(directory.parked()));
         }
+        changes.add(new FileChange.Delete(receipt(RESTORED)));
+        changes.add(new FileChange.Delete(receipt(PARKED)));
+        for (MemberStorage directory : directories()) {
+            changes.addAll(directory.fillingFrom(directory.parked()));
+            changes.add(new FileChange.Delete(directory.parked()));
+        }
+        replaced = false;
+        node.host().changeFiles(changes);
     }
 
     private MemberStorage givenUp(MemberStorage directory) {
@@ -244,8 +267,8 @@ final class StagedData {
         return directory().resolve(name);
     }
 
-    private void write(String receipt) throws InterruptedException {
-        files().write(receipt(receipt), new byte[0], FileAccess.PRIVATE);
+    private FileChange writing(String receipt) throws InterruptedException {
+        return new FileChange.Write(new NewFile(receipt(receipt), new byte[0], FileAccess.PRIVATE));
     }
 
     private HostFiles files() {

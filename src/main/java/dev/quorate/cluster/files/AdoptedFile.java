@@ -1,7 +1,9 @@
 package dev.quorate.cluster.files;
 
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.FileChange;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.NewFile;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.kernel.plan.Change;
 import java.nio.file.Path;
@@ -37,17 +39,17 @@ public record AdoptedFile(Host host, Path path) {
 
     /** Replaces the content, and returns a note that says where the copy is. */
     public String write(byte[] content) throws InterruptedException {
-        return replace(staged(path, content), "");
+        return write(path, content, "");
     }
 
     /** Like {@link #write}, but the result and the copy are stored at {@code next}, which will later be renamed to this file. */
     public String writeAs(Path next, byte[] content) throws InterruptedException {
-        return replace(staged(next, content), next.toString());
+        return write(next, content, next.toString());
     }
 
     /** Like {@link #write}, with the content of another file on the host, which is deleted. */
     public String moveFrom(Path content) throws InterruptedException {
-        return replace(content, "");
+        return note(host.output(REPLACE.changes(path, content, "")).strip());
     }
 
     /** Replaces the content until {@link #putBack}. The file itself is kept as {@code original}, and the new content also as {@code copy}. */
@@ -60,14 +62,14 @@ public record AdoptedFile(Host host, Path path) {
         host.run(PUT_BACK.changes(path, original)).orThrow();
     }
 
-    private Path staged(Path near, byte[] content) throws InterruptedException {
+    private String write(Path near, byte[] content, String target) throws InterruptedException {
         Path staged = near.resolveSibling("." + near.getFileName() + ".quorate-content");
-        host.files().write(staged, content, FileAccess.PRIVATE);
-        return staged;
+        return note(host.changeFiles(List.of(
+                new FileChange.Write(new NewFile(staged, content, FileAccess.PRIVATE)),
+                new FileChange.Run(REPLACE.changes(path, staged, target).called("replace " + path)))));
     }
 
-    private String replace(Path content, String target) throws InterruptedException {
-        String copy = host.output(REPLACE.changes(path, content, target)).strip();
+    private String note(String copy) {
         return "the previous version of %s is kept as %s".formatted(path, copy);
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.cluster.node;
 
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.FileChange;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
@@ -178,20 +179,23 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
      * id would own it. Files of the user who runs the console keep their owner.
      */
     public void park() throws InterruptedException {
-        if (kind == Kind.PLAIN) {
-            node.files().rename(path, parked());
-        } else {
+        node.host().changeFiles(parking());
+    }
+
+    /** What {@link #park} does. */
+    public List<FileChange> parking() throws InterruptedException {
+        FileChange move = new FileChange.Rename(path, parked());
+        if (kind != Kind.PLAIN) {
             Object[] words =
                     Stream.concat(Stream.of(path, parked()), state().stream()).toArray();
-            node.run(MOVE.changes(words)).orThrow();
+            move = new FileChange.Run(
+                    MOVE.changes(words).called("move the contents of %s to %s".formatted(path, parked())));
         }
-        if (node.owner().isPresent()) {
-            node.run(giving(parked())).orThrow();
-        }
+        return node.owner().isPresent() ? List.of(move, new FileChange.Run(giving(parked()))) : List.of(move);
     }
 
     public static ShellCommand giving(Path parked) {
-        return ShellCommand.changes("sh", "-c", GIVE, "give", parked);
+        return ShellCommand.changes("sh", "-c", GIVE, "give", parked).called("give " + parked + " to root");
     }
 
     /** What to tell the operator after {@link #park}. */
@@ -208,51 +212,57 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
      * Creates {@link #staged}. If that is inside the member's directory and that is missing, it is created for the member's user: the member
      * could not start in a directory of root's.
      */
-    public void stage() throws InterruptedException {
-        if (kind == Kind.MOUNTED && !node.files().exists(path)) {
-            node.files().makeDirectory(path, DataOwner.of(node).directory());
-        }
-        node.files().makeDirectory(staged(), FileAccess.PRIVATE_DIRECTORY);
+    public List<FileChange> staging() throws InterruptedException {
+        FileChange own = new FileChange.MakeDirectory(staged(), FileAccess.PRIVATE_DIRECTORY);
+        return kind == Kind.MOUNTED && !node.files().exists(path) ? List.of(creation(), own) : List.of(own);
     }
 
-    /** Moves the state aside entry by entry, so that {@link #swapIn} can be continued after any interruption. */
-    public void clearForSwap() throws InterruptedException {
-        moveAside(state());
+    private FileChange creation() throws InterruptedException {
+        return new FileChange.MakeDirectory(path, DataOwner.of(node).directory());
     }
 
-    /** Moves the entries of {@code restored}, a directory in {@link #staged}, to the member's directory. */
-    public void swapIn(Path restored) throws InterruptedException {
-        List<String> entries;
-        try (var state = node.host().ask(this::state)) {
-            entries = node.files().list(restored);
-            moveAside(state.get().stream().filter(entries::contains).toList());
-        }
+    /** Moves the state aside entry by entry, so that a swap can be continued after any interruption. */
+    public List<FileChange> clearing() throws InterruptedException {
+        return movingAside(state());
+    }
+
+    /** For a swap that is continued: moves aside only what is in the way of the entries that are left in {@code source}. */
+    public List<FileChange> clearingFor(Path source) throws InterruptedException {
+        return movingAside(
+                state().stream().filter(node.files().list(source)::contains).toList());
+    }
+
+    /** Moves the entries of {@code source} to the member's directory, which must have been cleared by then. */
+    public List<FileChange> fillingFrom(Path source) throws InterruptedException {
+        List<FileChange> changes = new ArrayList<>();
         NodeDirectory wanted = NodeDirectory.own(path, node.access(FileAccess.PRIVATE_DIRECTORY));
         if (!node.adopted()
                 || node.files().stat(path).filter(wanted.asShared()::accepts).isEmpty()) {
-            node.files().makeDirectory(path, DataOwner.of(node).directory());
+            changes.add(creation());
         }
-        move(entries, restored, path);
+        changes.addAll(moving(node.files().list(source), source, path));
+        return changes;
     }
 
     /**
      * If the host restarted after an interruption, its member was started without data and has written some again, which
      * must not mix with the old.
      */
-    private void moveAside(List<String> old) throws InterruptedException {
+    private List<FileChange> movingAside(List<String> old) throws InterruptedException {
         if (old.isEmpty()) {
-            return;
+            return List.of();
         }
         boolean again = node.files().list(parked()).stream().anyMatch(old::contains);
         Path target = again ? parked().resolve(STARTED_EMPTY) : parked();
-        node.files().makeDirectory(target, FileAccess.PRIVATE_DIRECTORY);
-        move(old, path, target);
+        FileChange directory = new FileChange.MakeDirectory(target, FileAccess.PRIVATE_DIRECTORY);
+        return Stream.concat(Stream.of(directory), moving(old, path, target).stream())
+                .toList();
     }
 
-    private void move(List<String> names, Path from, Path to) throws InterruptedException {
-        for (String name : names) {
-            node.files().rename(from.resolve(name), to.resolve(name));
-        }
+    private static List<FileChange> moving(List<String> names, Path from, Path to) {
+        return names.stream()
+                .<FileChange>map(name -> new FileChange.Rename(from.resolve(name), to.resolve(name)))
+                .toList();
     }
 
     /** What {@link #purge} deletes. Data that was moved aside earlier is not part of it. */

@@ -1,6 +1,5 @@
 package dev.quorate.cluster.node;
 
-import java.util.function.Consumer;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
@@ -25,6 +24,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -100,30 +100,31 @@ public record RunningCluster(
     }
 
     /** Like {@link #change}, for a change that is given the agreed members, so that it can see whether it has been made. */
-public void changeMembers(EtcdClient client, Consumer<List<Member>> change) throws InterruptedException {
-Runnable attempt = () -> change.accept(client.membership().list(true).members());
-if (!client.isDistant() || !isTakenAtOnce(client, change)) {
-change(client, attempt);
-}
-}
+    public void changeMembers(EtcdClient client, Consumer<List<Member>> change) throws InterruptedException {
+        Runnable attempt = () -> change.accept(client.membership().list(true).members());
+        if (!client.isDistant() || !isTakenAtOnce(client, change)) {
+            change(client, attempt);
+        }
+    }
 
-/** Asks for the leader and for the members together. */
-private static boolean isTakenAtOnce(EtcdClient client, Consumer<List<Member>> change) throws InterruptedException {
-try (var agreed = client.ask(() -> client.membership().list(true))) {
-if (!isLed(client)) {
-return false;
-}
-change.accept(agreed.get().members());
-return true;
-} catch (OperatorException e) {
-if (e.failure().refusal() == Refusal.IN_DOUBT || NOT_NOW.contains(e.failure().refusal())) {
-return false;
-}
-throw e;
-}
-}
+    /** Asks for the leader and for the members together. */
+    private static boolean isTakenAtOnce(EtcdClient client, Consumer<List<Member>> change) throws InterruptedException {
+        try (var agreed = client.ask(() -> client.membership().list(true))) {
+            if (!isLed(client)) {
+                return false;
+            }
+            change.accept(agreed.get().members());
+            return true;
+        } catch (OperatorException e) {
+            if (e.failure().refusal() == Refusal.IN_DOUBT
+                    || NOT_NOW.contains(e.failure().refusal())) {
+                return false;
+            }
+            throw e;
+        }
+    }
 
-/**
+    /**
      * Waits a moment until every endpoint that answers lists the members as {@code changed} expects. etcd acknowledges a change
      * when the member asked has applied it, and the next question may reach another one.
      */
@@ -212,13 +213,13 @@ throw e;
     }
 
     /** Like {@link #probe()}, for the checks of a plan: they share one until a change, a wait or an answer. It must not decide on a vote. */
-public ClusterState sharedProbe() throws InterruptedException {
-try (EtcdClient client = connect()) {
-return SharedProbe.of(client);
-}
-}
+    public ClusterState sharedProbe() throws InterruptedException {
+        try (EtcdClient client = connect()) {
+            return SharedProbe.of(client);
+        }
+    }
 
-/** Like {@link #probe()}, but empty if no member reports the state. */
+    /** Like {@link #probe()}, but empty if no member reports the state. */
     public Optional<ClusterState> tryProbe() throws InterruptedException {
         try (EtcdClient client = connect()) {
             return ClusterProbe.probe(client, PROBE_TIMEOUT) instanceof ClusterState state

@@ -79,7 +79,9 @@ class AbortRecoveryIT {
                 .map(member -> cluster.layout(member).node())
                 .toList();
         for (Node node : nodes) {
-            MemberStorage.of(node, record.mark()).getFirst().clearForSwap();
+            node.host()
+                    .changeFiles(
+                            MemberStorage.of(node, record.mark()).getFirst().clearing());
         }
 
         for (Node node : nodes) {

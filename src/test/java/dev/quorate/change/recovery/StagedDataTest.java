@@ -28,6 +28,19 @@ class StagedDataTest {
             .withDirectory(DATA, FileAccess.PRIVATE_DIRECTORY);
 
     @Test
+    void writesItsReceiptBetweenTheTwoMoves() throws InterruptedException {
+        withData(DATA, "old");
+
+        staged().replace();
+
+        assertThat(String.join("\n", host.changes()))
+                .containsSubsequence(
+                        "rename " + DATA + "/member",
+                        "write " + STAGED + "/parked",
+                        "rename " + STAGED + "/data/member");
+    }
+
+    @Test
     void movesTheOldDataAsideAndTheNewDataToItsPlace() throws InterruptedException {
         withData(DATA, "old");
         StagedData data = staged();

@@ -1,6 +1,5 @@
 package dev.quorate.adapter.etcd.grpc;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.LoopbackRule;
@@ -25,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps one channel for each endpoint. A channel is opened when it is first needed. */
@@ -53,21 +53,21 @@ final class Channels implements AutoCloseable {
         this.fallback = tunnels.fallback();
         this.maker = new ChannelMaker(settings, security);
         this.pages = new PageReader(new HttpPages(security), settings.timeouts().command(), ports);
-this.channels = new LinkedHashMap<>();
-this.closed = new AtomicBoolean();
-}
+        this.channels = new LinkedHashMap<>();
+        this.closed = new AtomicBoolean();
+    }
 
-/** Uses the connections of {@code owner}, whose settings differ at most in their endpoints. */
-Channels(Channels owner, EtcdSettings settings, Tunnels tunnels) {
-this.settings = settings;
-this.security = owner.security;
-this.tunnels = tunnels;
-this.fallback = tunnels.fallback();
-this.maker = owner.maker;
-this.pages = owner.pages;
-this.channels = owner.channels;
-this.closed = owner.closed;
-}
+    /** Uses the connections of {@code owner}, whose settings differ at most in their endpoints. */
+    Channels(Channels owner, EtcdSettings settings, Tunnels tunnels) {
+        this.settings = settings;
+        this.security = owner.security;
+        this.tunnels = tunnels;
+        this.fallback = tunnels.fallback();
+        this.maker = owner.maker;
+        this.pages = owner.pages;
+        this.channels = owner.channels;
+        this.closed = owner.closed;
+    }
 
     /**
      * A ready channel to one of {@code endpoints}: the one that last worked if it is still connected, else the first to
@@ -312,11 +312,11 @@ this.closed = owner.closed;
     }
 
     private EndpointChannel of(Endpoint endpoint) {
-synchronized (channels) {
-if (closed.get()) {
-            throw new Interruption("the connection was closed", Hint.NONE, null);
+        synchronized (channels) {
+            if (closed.get()) {
+                throw new Interruption("the connection was closed", Hint.NONE, null);
+            }
+            return channels.computeIfAbsent(endpoint, key -> new EndpointChannel(key, maker, tunnels));
         }
-        return channels.computeIfAbsent(endpoint, key -> new EndpointChannel(key, maker, tunnels));
-}
     }
 }

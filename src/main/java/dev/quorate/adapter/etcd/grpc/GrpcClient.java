@@ -31,12 +31,14 @@ import java.util.Optional;
 record GrpcClient(Calls calls, Tunnels tunnels, boolean root) implements EtcdClient {
 
     static GrpcClient open(EtcdSettings settings, EndpointChoice choice, Tunnels tunnels, PagePorts ports) {
-return on(new Channels(settings, tunnels, ports), settings, choice, tunnels, true);
-}
+        return on(new Channels(settings, tunnels, ports), settings, choice, tunnels, true);
+    }
 
-static GrpcClient on(Channels channels, EtcdSettings settings, EndpointChoice choice, Tunnels tunnels, boolean root) {
+    static GrpcClient on(
+            Channels channels, EtcdSettings settings, EndpointChoice choice, Tunnels tunnels, boolean root) {
         var authentication = new TokenAuthentication(settings.credentials(), choice::expectsTwoClusters);
-        return new GrpcClient(new Calls(settings.endpoints(), channels, authentication, settings, choice), tunnels, root);
+        return new GrpcClient(
+                new Calls(settings.endpoints(), channels, authentication, settings, choice), tunnels, root);
     }
 
     @Override

@@ -1,12 +1,12 @@
 package dev.quorate.adapter.etcd.grpc;
 
-import dev.quorate.base.reading.ReadScope;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.PagePorts;
 import dev.quorate.adapter.etcd.RetiredMembers;
 import dev.quorate.adapter.etcd.Tunnels;
+import dev.quorate.base.reading.ReadScope;
 
 /** Creates clients that use gRPC. */
 public record GrpcClients(Tunnels tunnels, PagePorts ports) implements EtcdClientFactory {
@@ -26,11 +26,14 @@ public record GrpcClients(Tunnels tunnels, PagePorts ports) implements EtcdClien
     }
 
     @Override
-public EtcdClientFactory sharing() {
-return ReadScope.current().map(scope -> scope.value(this, SharedChannels.class, () -> new SharedChannels(this))).map(EtcdClientFactory.class::cast).orElse(this);
-}
+    public EtcdClientFactory sharing() {
+        return ReadScope.current()
+                .map(scope -> scope.value(this, SharedChannels.class, () -> new SharedChannels(this)))
+                .map(EtcdClientFactory.class::cast)
+                .orElse(this);
+    }
 
-/** Starts to load the transport on another thread, for a program that will connect soon. */
+    /** Starts to load the transport on another thread, for a program that will connect soon. */
     public static void preload() {
         NettyStart.begin();
     }

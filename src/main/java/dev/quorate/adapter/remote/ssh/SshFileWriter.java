@@ -39,6 +39,10 @@ record SshFileWriter(SshHost host) {
     private static final int MAX_SMALL_BYTES = 1 << 20;
 
     void write(List<NewFile> files) throws InterruptedException {
+        writing(files).run(host);
+    }
+
+    FileCommand writing(List<NewFile> files) {
         List<Object> words = new ArrayList<>();
         var contents = new ByteArrayOutputStream();
         for (NewFile file : files) {
@@ -47,9 +51,12 @@ record SshFileWriter(SshHost host) {
             contents.writeBytes(file.content());
         }
         ShellCommand command = writing(files.getFirst().path(), WRITE.changes(words.toArray()));
-        CommandResult result = host.run(command.withInput(contents.toByteArray()));
-        requireWritten(
-                files.get(Math.min(result.output().length, files.size() - 1)).path(), result);
+        return new FileCommand(
+                command.withInput(contents.toByteArray()),
+                result -> requireWritten(
+                        files.get(Math.min(result.output().length, files.size() - 1))
+                                .path(),
+                        result));
     }
 
     void writePrivate(Path path, byte[] content) throws InterruptedException {

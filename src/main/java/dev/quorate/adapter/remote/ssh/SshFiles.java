@@ -2,6 +2,7 @@ package dev.quorate.adapter.remote.ssh;
 
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.FileChange;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.NewFile;
@@ -208,32 +209,49 @@ record SshFiles(SshHost host) implements HostFiles {
         List<Object> words = new ArrayList<>();
         directories.forEach((path, access) -> words.addAll(List.of(path, access.octal(), owner(access))));
         for (Path first : directories.keySet()) {
-            changing("create directory", first, MAKE.text(), words.toArray());
+            changing("create directory", first, MAKE.text(), words.toArray()).run(host);
             return;
         }
     }
 
     @Override
     public void setAccess(Path path, FileAccess access) throws InterruptedException {
-        changing("change the owner or mode of", path, ACCESS, path, access.octal(), owner(access));
+        changing("change the owner or mode of", path, ACCESS, path, access.octal(), owner(access))
+                .run(host);
     }
 
     @Override
     public void rename(Path from, Path to) throws InterruptedException {
-        changing("rename", from, RENAME, from, to);
+        command(new FileChange.Rename(from, to)).run(host);
     }
 
     @Override
     public void delete(Path path) throws InterruptedException {
-        changing("delete", path, "rm -rf -- \"$1\"", path);
+        command(new FileChange.Delete(path)).run(host);
+    }
+
+    String change(List<FileChange> changes) throws InterruptedException {
+        return FileCommand.runAll(host, changes.stream().map(this::command).toList());
+    }
+
+    private FileCommand command(FileChange change) {
+        return switch (change) {
+            case FileChange.MakeDirectory(Path path, FileAccess access) ->
+                changing("create directory", path, MAKE.text(), path, access.octal(), owner(access));
+            case FileChange.Rename(Path from, Path to) -> changing("rename", from, RENAME, from, to);
+            case FileChange.Delete(Path path) -> changing("delete", path, "rm -rf -- \"$1\"", path);
+            case FileChange.Write(NewFile file) -> new SshFileWriter(host).writing(List.of(file));
+            case FileChange.Run(ShellCommand command) -> new FileCommand(command, CommandResult::orThrow);
+        };
     }
 
     static String owner(FileAccess access) {
         return access.owner().map(FileAccess.Owner::toString).orElse("");
     }
 
-    private void changing(String verb, Path path, String script, Object... words) throws InterruptedException {
-        succeeded(verb, path, host.run(new ShellScript(verb + " " + path, script).changes(words)));
+    private FileCommand changing(String verb, Path path, String script, Object... words) {
+        return new FileCommand(
+                new ShellScript(verb + " " + path, script).changes(words), result -> succeeded(verb, path, result));
     }
 
     private CommandResult succeeded(String verb, Path path, CommandResult result) {

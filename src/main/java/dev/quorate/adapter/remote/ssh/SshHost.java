@@ -2,6 +2,7 @@ package dev.quorate.adapter.remote.ssh;
 
 import dev.quorate.adapter.remote.CommandOutput;
 import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.FileChange;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.HostFacts;
 import dev.quorate.adapter.remote.HostFiles;
@@ -126,6 +127,11 @@ final class SshHost implements Host {
     @Override
     public HostFiles files() {
         return new SshFiles(this);
+    }
+
+    @Override
+    public String changeFiles(List<FileChange> changes) throws InterruptedException {
+        return new SshFiles(this).change(changes);
     }
 
     @Override

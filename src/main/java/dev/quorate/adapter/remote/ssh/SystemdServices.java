@@ -36,6 +36,8 @@ record SystemdServices(SshHost host) implements Services {
     private static final ShellScript RESTART = new ShellScript("restart a unit", START.text());
 
     private static final ShellScript STOP = new ShellScript("stop a unit", START.text());
+    private static final ShellScript KILL_AND_STOP = new ShellScript(
+            "kill and stop a unit", "systemctl kill --signal=KILL -- \"$2\" 2>/dev/null\n" + START.text());
     private static final ShellScript LOG = ShellScript.file("unit-log", "read the log of a unit");
     private static final ShellScript CHANGED =
             ShellScript.file("changed-since-start", "compare the process with its files");
@@ -69,7 +71,16 @@ record SystemdServices(SshHost host) implements Services {
 
     @Override
     public void stop(String service) throws InterruptedException {
-        CommandResult result = host.run(STOP.changes("stop", service).within(MAX_JOB_TIME));
+        stop(STOP, service);
+    }
+
+    @Override
+    public void killAndStop(String service) throws InterruptedException {
+        stop(KILL_AND_STOP, service);
+    }
+
+    private void stop(ShellScript script, String service) throws InterruptedException {
+        CommandResult result = host.run(script.changes("stop", service).within(MAX_JOB_TIME));
         if (!result.errorText().contains("not loaded")) {
             succeeded("stop", service, result);
         }

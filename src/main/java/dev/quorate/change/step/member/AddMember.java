@@ -128,7 +128,7 @@ public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean
         PeerUrls urls = PeerUrls.of(newcomer.peerUrls());
         try (EtcdClient client = cluster.connect()) {
             cluster.changeMembers(client, members -> {
-if (newcomer.among(members).isEmpty()) {
+                if (newcomer.among(members).isEmpty()) {
                     client.membership().add(urls, newcomer.learns());
                 }
             });

@@ -58,12 +58,12 @@ public final class JoinedData {
      */
     public boolean isApplying(EtcdClient client, Member learner) throws InterruptedException {
         Optional<EndpointStatus> own;
-try (var answer = client.ask(() -> status(client, learner))) {
-if (source.isEmpty()) {
-source = first(client, client.endpoints()).value();
-}
-own = answer.get().flatMap(Reply::value);
-}
+        try (var answer = client.ask(() -> status(client, learner))) {
+            if (source.isEmpty()) {
+                source = first(client, client.endpoints()).value();
+            }
+            own = answer.get().flatMap(Reply::value);
+        }
         if (source.isEmpty() || own.isEmpty()) {
             return seenBehind;
         }

@@ -1,20 +1,20 @@
 package dev.quorate.change.step.member;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.adapter.etcd.EtcdSettings;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.reading.ReadScope;
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -75,25 +75,26 @@ public record LoginCheck(Predicate<String> restarted, boolean readsKeys) {
      */
     private static Optional<StepState.Blocked> unlessRoot(RunningCluster cluster, ClusterState state, String purpose) {
         Optional<Endpoint> leader = state.leader().filter(MemberState::healthy).flatMap(MemberState::endpoint);
-AtomicBoolean accepted = ReadScope.current()
-.map(scope -> scope.value(new RootLogin(cluster.settings(), state.clusterId()), AtomicBoolean.class, AtomicBoolean::new))
-.orElseGet(AtomicBoolean::new);
-if (leader.isEmpty() || accepted.get()) {
-return Optional.empty();
-}
-try (EtcdClient client = cluster.connect()) {
-client.maintenance().hashKv(leader.get(), Long.MAX_VALUE);
-} catch (OperatorException e) {
-if (e.failure().refusal().isAboutLogin() || e.failure().exitCode() == ExitCode.BAD_CONNECTION) {
-return blocked(e.failure(), purpose);
-}
-}
-accepted.set(true);
-return Optional.empty();
-}
+        AtomicBoolean accepted = ReadScope.current()
+                .map(scope -> scope.value(
+                        new RootLogin(cluster.settings(), state.clusterId()), AtomicBoolean.class, AtomicBoolean::new))
+                .orElseGet(AtomicBoolean::new);
+        if (leader.isEmpty() || accepted.get()) {
+            return Optional.empty();
+        }
+        try (EtcdClient client = cluster.connect()) {
+            client.maintenance().hashKv(leader.get(), Long.MAX_VALUE);
+        } catch (OperatorException e) {
+            if (e.failure().refusal().isAboutLogin() || e.failure().exitCode() == ExitCode.BAD_CONNECTION) {
+                return blocked(e.failure(), purpose);
+            }
+        }
+        accepted.set(true);
+        return Optional.empty();
+    }
 
-/** A command does not try a login again that etcd has accepted. etcd checks each change itself. */
-private record RootLogin(EtcdSettings settings, long clusterId) {}
+    /** A command does not try a login again that etcd has accepted. etcd checks each change itself. */
+    private record RootLogin(EtcdSettings settings, long clusterId) {}
 
     private static Optional<StepState.Blocked> unlessPermitted(
             RunningCluster cluster, Consumer<EtcdClient> request, String purpose) {

@@ -1,5 +1,6 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.adapter.remote.FileChange;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.cluster.data.OpenFiles;
@@ -10,6 +11,7 @@ import dev.quorate.cluster.start.StorageProblem;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -79,13 +81,15 @@ public final class MoveDataAside implements DestructiveStep {
     public void apply() throws InterruptedException {
         moved = MemberStorage.filled(node, mark);
         DataOwner user = DataOwner.of(node);
+        List<FileChange> changes = new ArrayList<>();
         for (MemberStorage storage : moved) {
-            storage.park();
+            changes.addAll(storage.parking());
         }
         if (!user.allocated() && !user.owner().equals(node.owner())) {
             // Only the old directory showed as whom etcd runs.
-            node.files().makeDirectory(node.dataDirectory(), user.directory());
+            changes.add(new FileChange.MakeDirectory(node.dataDirectory(), user.directory()));
         }
+        node.host().changeFiles(changes);
     }
 
     @Override

@@ -38,8 +38,8 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
     @Override
     public StepState inspect() throws InterruptedException {
         try (EtcdClient client = cluster.connect();
-var probed = client.ask(() -> cluster.afterElection(client))) {
-List<Member> members = RunningCluster.members(client);
+                var probed = client.ask(() -> cluster.afterElection(client))) {
+            List<Member> members = RunningCluster.members(client);
             Optional<MemberConflict> unclear =
                     leaving.managed().flatMap(node -> MemberConflict.unclearName(new JoiningMember(node), members));
             if (unclear.isPresent()) {
@@ -84,7 +84,9 @@ List<Member> members = RunningCluster.members(client);
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            cluster.changeMembers(client, members -> leaving.among(members)
+            cluster.changeMembers(
+                    client,
+                    members -> leaving.among(members)
                             .ifPresent(member -> client.membership().remove(member.id())));
         }
     }

@@ -114,6 +114,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         if (!down || started) {
             return new Found(state, status.startPending(), Optional.empty(), OnlyCopy.SAFE);
         }
+        survey();
         Optional<StepState.Blocked> erasure = UnitHook.refusalOfErasure(node);
         if (erasure.isPresent() || !node.joined()) {
             return new Found(state, status.startPending(), erasure, OnlyCopy.SAFE);
@@ -125,6 +126,15 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
                 ? OnlyCopy.of(node, state, cluster.get().name())
                 : OnlyCopy.SAFE;
         return new Found(state, status.startPending(), refusal.or(copy::refusal), copy);
+    }
+
+    private void survey() throws InterruptedException {
+        node.host()
+                .survey(List.of(
+                        () -> UnitHook.refusalOfErasure(node),
+                        () -> node.files().exists(node.data()),
+                        () -> withoutLog(node),
+                        new StartGuard(node)::exists));
     }
 
     /**

@@ -160,8 +160,7 @@ public final class StopMember implements Step {
     /** Like {@link #apply}, for a leader that would wait 7 s for a successor. All that it acknowledged is in its log. */
     public void kill() throws InterruptedException {
         prepare();
-        node.services().kill(node.service());
-        node.services().stop(node.service());
+        node.services().killAndStop(node.service());
     }
 
     /** In an outage, no running member remains that has the data. */

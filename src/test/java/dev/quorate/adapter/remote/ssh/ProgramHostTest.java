@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.FileChange;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.NewFile;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,42 @@ class ProgramHostTest {
         Path busybox = Files.copy(Tools.require("busybox"), directory.resolve("busybox"));
         Shell.run(directory, List.of(busybox.toString(), "--install", programs.toString()));
         return through("PATH=%s; exec sh -c \"$1\"".formatted(programs));
+    }
+
+    @Test
+    void changesSeveralFilesInOrder() throws Exception {
+        Path first = directory.resolve("it's $(new)");
+        Path second = directory.resolve("second");
+        List<FileChange> changes =
+                new ArrayList<>(List.of(new FileChange.MakeDirectory(first, FileAccess.PRIVATE_DIRECTORY)));
+        for (int number = 0; number < 20; number++) {
+            byte[] content = number < 2 ? new byte[] {(byte) ('a' + number)} : new byte[0];
+            changes.add(new FileChange.Write(new NewFile(first.resolve("f" + number), content, FileAccess.PRIVATE)));
+        }
+        changes.add(new FileChange.Rename(first, second));
+        changes.add(new FileChange.Delete(second.resolve("f9")));
+        changes.add(new FileChange.Run(ShellCommand.changes("cat", second.resolve("f0"), second.resolve("f1"))));
+
+        try (var pod = busybox()) {
+            assertThat(pod.host().changeFiles(changes)).isEqualTo("ab");
+            assertThat(pod.host().files().list(second)).hasSize(19);
+        }
+    }
+
+    @Test
+    void writesNoReceiptAfterAChangeThatHasFailed() {
+        Path taken = directory.resolve("taken");
+        Path receipt = directory.resolve("receipt");
+        List<FileChange> changes = List.of(
+                new FileChange.MakeDirectory(taken, FileAccess.PRIVATE_DIRECTORY),
+                new FileChange.Rename(directory.resolve("member"), taken),
+                new FileChange.Write(new NewFile(receipt, new byte[0], FileAccess.PRIVATE)));
+
+        try (var pod = through("exec sh -c \"$1\"")) {
+            assertThatThrownBy(() -> pod.host().changeFiles(changes))
+                    .hasMessage("cannot rename %s/member on pod: %s already exists", directory, taken);
+        }
+        assertThat(receipt).doesNotExist();
     }
 
     @Test
