@@ -44,7 +44,7 @@ distant_log_out() {
 # Runs a program or a function at the operator's end of the link.
 far() {
     local status=0
-    nsenter "--net=/run/netns/$distant_name" bash -c "set -e; $(declare -f; declare -p root work hosts_etcd recovery_pki)
+    nsenter "--net=/run/netns/$distant_name" bash -c "set -e; $(declare -f; declare -p root quorate work hosts_etcd recovery_pki)
         hosts_folder=\$work/sharing; \"\$@\"" bash "$@" || status=$?
     distant_log_out
     return "$status"
@@ -108,6 +108,9 @@ distant_again() {
 
 # The bytes that have crossed the link in both directions.
 distant_bytes() { echo $(($(<"/sys/class/net/$distant_name/statistics/rx_bytes") + $(<"/sys/class/net/$distant_name/statistics/tx_bytes"))); }
+
+# The bytes that have reached the operator, with the headers of their packets.
+distant_downloaded() { cat "/sys/class/net/$distant_name/statistics/tx_bytes"; }
 
 distant_megabytes_since() { awk -v bytes=$(($(distant_bytes) - $1)) 'BEGIN { printf "%.1f MB", bytes / 1e6 }'; }
 
@@ -196,7 +199,12 @@ bench_distant() {
         [[ " ${parts[*]} " == *" $part "* ]] || die "BENCH_PARTS has the unknown part $part: choose from ${parts[*]}"
     done
     recovery_begin || return 0
-    recovery_cluster 3
+    if [[ ${chosen[*]} == contact ]]; then
+        "$root/scripts/dev/testhosts" up 3 >/dev/null
+        recovery_pki=
+    else
+        recovery_cluster 3
+    fi
     distant_begin
     heading "At 200 ms and 50 Mbit/s" "By hand" Quorate "Quorate is"
     for part in "${parts[@]}"; do
