@@ -116,7 +116,7 @@ public record LeaveStages(
         RunningCluster staying = cluster.etcd(others);
         JoiningMember member = new JoiningMember(leaving.node());
         SaveSnapshot snapshot =
-                SaveSnapshot.before("removing-" + member.name(), cluster, staying, snapshots, removalOf(member));
+                SaveSnapshot.before("removing-" + member.name(), cluster, others, snapshots, removalOf(member));
         return Stage.sequence(
                 ifReachable(reach, List.of(CheckHostIdentity.of(cluster, List.of(leaving)))),
                 List.of(
