@@ -8,7 +8,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.container.HostContainers;
-import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;
@@ -100,7 +100,7 @@ record ContainerAdopter(Function<NodeSpec, Host> hosts, Optional<String> wanted,
     /** The member list in the most complete data of the cluster. */
     private static List<Member> listed(FoundContainer first, List<FoundContainer> all) throws InterruptedException {
         Map<String, String> configured = first.configuredPeers();
-        List<DataDirectory> data = new ArrayList<>();
+        List<StoredIdentity> data = new ArrayList<>();
         for (FoundContainer member : among(first, all, configured).values()) {
             if (!member.withoutRoot()) {
                 member.data().ifPresent(data::add);

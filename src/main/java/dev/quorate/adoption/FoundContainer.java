@@ -13,7 +13,7 @@ import dev.quorate.cluster.container.ContainerDefinition;
 import dev.quorate.cluster.container.ContainerInspector;
 import dev.quorate.cluster.container.MemberContainer;
 import dev.quorate.format.datadir.DataDirectories;
-import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.model.spec.ContainerSpec;
@@ -75,10 +75,10 @@ record FoundContainer(NodeSpec reached, MemberContainer container, boolean besid
         return reached.ssh().sudo().equals(Optional.of(Sudo.NONE));
     }
 
-    Optional<DataDirectory> data() throws InterruptedException {
+    Optional<StoredIdentity> data() throws InterruptedException {
         Path directory = container.directory(Setting.DATA_DIR).orElseThrow();
         return DataDirectories.on(container.host())
-                .read(directory, container.directory(Setting.WAL_DIR).orElse(directory.resolve("member/wal")));
+                .identity(directory, container.directory(Setting.WAL_DIR).orElse(directory.resolve("member/wal")));
     }
 
     /** The peer URLs of {@code initial-cluster} by member name, with its own. */

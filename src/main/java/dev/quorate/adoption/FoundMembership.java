@@ -2,7 +2,7 @@ package dev.quorate.adoption;
 
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adoption.HostAdopter.Installed;
-import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.Comparator;
@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 record FoundMembership(List<Installed> found) {
 
     /** The member lists in {@code data}, that of the most complete first. */
-    static Stream<List<Member>> lists(Stream<DataDirectory> data) {
-        return data.sorted(DataDirectory.BEST_FIRST)
+    static Stream<List<Member>> lists(Stream<StoredIdentity> data) {
+        return data.sorted(StoredIdentity.NEWEST_FIRST)
                 .flatMap(each -> each.database().stream())
                 .map(database -> database.cluster().members());
     }

@@ -10,7 +10,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.HostSettings;
 import dev.quorate.format.datadir.DataDirectories;
-import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.model.spec.EtcdSpec;
@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  */
 public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit, SshSpec ssh) {
 
-    record Installed(NodeSpec reached, FoundMember member, EtcdVersion version, Optional<DataDirectory> data) {
+    record Installed(NodeSpec reached, FoundMember member, EtcdVersion version, Optional<StoredIdentity> data) {
 
         String name() {
             return member.member().name();
@@ -257,7 +257,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
             throws InterruptedException {
         OperatorException first = failures.values().iterator().next();
         List<Installed> guessed = new ArrayList<>();
-        List<DataDirectory> data = new ArrayList<>();
+        List<StoredIdentity> data = new ArrayList<>();
         for (NodeSpec node : given) {
             if (Objects.requireNonNull(failures.get(node.address())).failure().exitCode() == ExitCode.INVALID_INPUT) {
                 Optional<Installed> found = withoutProgram(node);
@@ -281,7 +281,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         try {
             Installed found = inspect(node, unit, EtcdSpec.DEFAULT.version());
             Optional<EtcdVersion> stored = found.data()
-                    .flatMap(DataDirectory::database)
+                    .flatMap(StoredIdentity::database)
                     .flatMap(database -> database.cluster().clusterVersion())
                     .filter(version -> version.minor() > 0 && !found.member().isPod());
             return stored.isPresent() ? Optional.of(inspect(node, unit, stored.get())) : Optional.empty();
@@ -291,16 +291,17 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
     }
 
     /** A unit with its own name may belong to another cluster than the usual directories do. The second is Debian's. */
-    private Optional<DataDirectory> usualData(NodeSpec node) throws InterruptedException {
+    private Optional<StoredIdentity> usualData(NodeSpec node) throws InterruptedException {
         if (unit.filter(name -> !PodInspector.isKubelet(name)).isPresent()) {
             return Optional.empty();
         }
         Path usual = ConfigurationSpec.DEFAULT.dataDirectory();
         try {
-            Optional<DataDirectory> data = DataDirectories.on(hosts.apply(node)).read(usual);
+            Optional<StoredIdentity> data =
+                    DataDirectories.on(hosts.apply(node)).identity(usual);
             return data.isPresent()
                     ? data
-                    : DataDirectories.on(hosts.apply(node)).read(usual.resolve("default"));
+                    : DataDirectories.on(hosts.apply(node)).identity(usual.resolve("default"));
         } catch (OperatorException _) {
             return Optional.empty(); // as above
         }
@@ -427,10 +428,10 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         return installed;
     }
 
-    private static Optional<DataDirectory> data(Host host, FoundMember member) throws InterruptedException {
+    private static Optional<StoredIdentity> data(Host host, FoundMember member) throws InterruptedException {
         Path directory = member.dataDirectory();
         return DataDirectories.on(host)
-                .read(directory, member.path(Setting.WAL_DIR).orElse(directory.resolve("member/wal")));
+                .identity(directory, member.path(Setting.WAL_DIR).orElse(directory.resolve("member/wal")));
     }
 
     private static List<NodeSpec> missing(List<Installed> found) {
@@ -438,7 +439,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
     }
 
     /** The members that have started, for each of {@code data} that has a member list. */
-    private static Stream<List<Member>> listed(Stream<DataDirectory> data) {
+    private static Stream<List<Member>> listed(Stream<StoredIdentity> data) {
         return FoundMembership.lists(data).map(members -> new ListedMembers(members, List.of()).usable());
     }
 }

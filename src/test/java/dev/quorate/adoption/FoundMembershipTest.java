@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adoption.HostAdopter.Installed;
-import dev.quorate.format.datadir.DataDirectory;
-import dev.quorate.format.datadir.LogEnd;
-import dev.quorate.format.datadir.LogPosition;
 import dev.quorate.format.datadir.MemberDatabase;
-import dev.quorate.format.datadir.MemberLog;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.FoundSettings;
@@ -111,16 +108,6 @@ class FoundMembershipTest {
                         ConfigurationForm.YAML_FILE, settings, Map.of(), List.of(), Set.of(), Optional.empty()),
                 Map.of(),
                 null);
-        var log = new MemberLog(
-                listed.get(number - 1).id(),
-                cluster,
-                new LogPosition(2, 9),
-                2,
-                1,
-                9,
-                false,
-                new LogEnd(Path.of("0.wal"), 0, 0),
-                Optional.empty());
         var database = new MemberDatabase(
                 9,
                 Optional.empty(),
@@ -130,6 +117,6 @@ class FoundMembershipTest {
                 node,
                 member,
                 new EtcdVersion(3, 5, 30),
-                Optional.of(new DataDirectory(log, Optional.of(database), Optional.empty())));
+                Optional.of(new StoredIdentity(listed.get(number - 1).id(), cluster, Optional.of(database))));
     }
 }

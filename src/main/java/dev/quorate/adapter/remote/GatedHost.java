@@ -82,6 +82,11 @@ abstract sealed class GatedHost implements Host permits AuditedHost, ReadOnlyHos
     }
 
     @Override
+    public boolean isRemote() {
+        return host.isRemote();
+    }
+
+    @Override
     public HostFiles files() {
         return new GatedFiles(host.files());
     }

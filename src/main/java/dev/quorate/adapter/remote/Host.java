@@ -75,6 +75,11 @@ public interface Host {
         return directory;
     }
 
+    /** Whether its files are read through a connection, so that it pays to keep what was read. */
+    default boolean isRemote() {
+        return false;
+    }
+
     HostFiles files();
 
     /** Makes the changes in order; the first failure ends it. One command over SSH. Returns what the last has printed. */

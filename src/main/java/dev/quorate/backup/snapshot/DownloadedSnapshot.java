@@ -65,6 +65,9 @@ public final class DownloadedSnapshot {
             byte[] sum = digest.digest();
             out.write(sum);
             return Optional.of(HexFormat.of().formatHex(sum)).filter(onHost.get()::equals);
+        } catch (OperatorException e) {
+            Files.deleteIfExists(part);
+            throw e;
         }
     }
 }

@@ -5,6 +5,8 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.TransferRetry;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.format.bolt.UnreadableBlocks;
@@ -21,9 +23,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.zip.DataFormatException;
 
-/** Copies a file of any size from a host. After a lost connection, it continues where it stopped. */
+/** Copies a file of any size from a host, compressed if that is distant. After a lost connection, it continues where it stopped. */
 public final class HostDownload implements CommandOutput {
 
     private static final Duration LIMIT = Duration.ofHours(2);
@@ -34,6 +38,7 @@ public final class HostDownload implements CommandOutput {
     private final OutputStream target;
     private final AtomicLong received;
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    private volatile Optional<GzipDecoder> decoder = Optional.empty();
     private boolean ended;
 
     private HostDownload(OutputStream target, AtomicLong received) {
@@ -46,8 +51,15 @@ public final class HostDownload implements CommandOutput {
      * @throws OperatorException if {@code file} cannot be read
      */
     public static void copy(Host host, Path file, OutputStream target) throws IOException, InterruptedException {
-        var received = new AtomicLong();
-        new TransferRetry(Sleeper.real()).run(() -> new HostDownload(target, received).rest(host, file), received::get);
+        var received = new AtomicLong(HostFileChannel.copyKept(host, file, target));
+        new TransferRetry(Sleeper.real())
+                .run(
+                        () -> {
+                            if (!host.isDistant() || !new HostDownload(target, received).restCompressed(host, file)) {
+                                new HostDownload(target, received).rest(host, file);
+                            }
+                        },
+                        received::get);
     }
 
     /**
@@ -85,15 +97,43 @@ public final class HostDownload implements CommandOutput {
     }
 
     private void rest(Host host, Path file) throws IOException, InterruptedException {
-        ShellCommand read = received.get() == 0
+        if (!receive(host, read(file))) {
+            String reason = errors.toString(StandardCharsets.UTF_8).strip();
+            throw OperatorException.of(ExitCode.IO, "cannot read %s on %s: %s".formatted(file, host.name(), reason));
+        }
+    }
+
+    /** False if something is left, as without gzip. The plain command then shows whether the file can be read. */
+    private boolean restCompressed(Host host, Path file) throws IOException, InterruptedException {
+        try (var gzip = new GzipDecoder()) {
+            decoder = Optional.of(gzip);
+            boolean succeeded = receive(
+                    host,
+                    HostFileChannel.COMPRESSED
+                            .reads(read(file).words().toArray())
+                            .called("read " + file));
+            try {
+                return gzip.isComplete() && succeeded;
+            } catch (DataFormatException e) {
+                throw new OperatorException(
+                        new Failure(
+                                "%s from %s was changed in transfer".formatted(file, host.name()),
+                                Hint.AGAIN,
+                                ExitCode.IO),
+                        e);
+            }
+        }
+    }
+
+    private ShellCommand read(Path file) {
+        return received.get() == 0
                 ? ShellCommand.reads("cat", "--", file)
                 : ShellCommand.reads("tail", "-c", "+" + (received.get() + 1), "--", file);
+    }
+
+    private boolean receive(Host host, ShellCommand command) throws IOException, InterruptedException {
         try {
-            if (host.stream(read.within(LIMIT), this) != 0) {
-                String reason = errors.toString(StandardCharsets.UTF_8).strip();
-                throw OperatorException.of(
-                        ExitCode.IO, "cannot read %s on %s: %s".formatted(file, host.name(), reason));
-            }
+            return host.stream(command.within(LIMIT), this) == 0;
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         } finally {
@@ -108,9 +148,12 @@ public final class HostDownload implements CommandOutput {
 
     @Override
     public synchronized void output(byte[] bytes) {
-        if (ended) {
-            return;
+        if (!ended) {
+            decoder.ifPresentOrElse(gzip -> gzip.decode(bytes, this::write), () -> write(bytes));
         }
+    }
+
+    private void write(byte[] bytes) {
         try {
             target.write(bytes);
             received.addAndGet(bytes.length);

@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.datadir.HostFileChannel;
 import dev.quorate.format.snapshot.SnapshotNote;
@@ -44,8 +45,11 @@ public final class RemoteSnapshot implements RestoreInput {
 
     /** @throws OperatorException if the file is not a database of etcd */
     public static RemoteSnapshot onHost(Host host, Path file, long size) {
-        return new RemoteSnapshot(
-                Path.of(host.name() + ":" + file), HostFileChannel.of(host, file, size), (_, _) -> file);
+        try (HostFileChannel content = HostFileChannel.open(host, file, size)) {
+            return new RemoteSnapshot(Path.of(host.name() + ":" + file), content, (_, _) -> file);
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        }
     }
 
     /**

@@ -9,7 +9,7 @@ import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.start.Listeners;
-import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -132,7 +132,7 @@ public final class CheckHostIdentity implements CheckStep {
 
     private Optional<Member> writer() throws InterruptedException {
         try {
-            return layout.node().readData().flatMap(DataDirectory::ownEntry);
+            return layout.node().readIdentity().flatMap(StoredIdentity::ownEntry);
         } catch (OperatorException e) {
             Tolerated.failure("read the data of " + layout.name(), e);
             return Optional.empty();

@@ -7,6 +7,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.node.SharedProbe;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
@@ -53,7 +54,11 @@ public final class SaveSnapshot implements Step {
      * @param staying the members to save it from, whose hosts may keep it
      */
     public static SaveSnapshot before(
-            String change, OperationContext cluster, List<NodeLayout> staying, SnapshotTaker snapshots, Progress state) {
+            String change,
+            OperationContext cluster,
+            List<NodeLayout> staying,
+            SnapshotTaker snapshots,
+            Progress state) {
         Path file = file(cluster.clusterDirectory().directory(), change, cluster.timestamp());
         var step = new SaveSnapshot(cluster.tools().here(), file, cluster.etcd(staying), snapshots, state);
         step.staying = List.copyOf(staying);
@@ -100,7 +105,7 @@ public final class SaveSnapshot implements Step {
         if (distant.isEmpty()) {
             return Optional.empty();
         }
-        ClusterState cluster = RunningCluster.probe(client);
+        ClusterState cluster = SharedProbe.of(client);
         return distant.stream()
                 .flatMap(member -> HostSnapshot.on(member, cluster, String.valueOf(file.getFileName())).stream())
                 .findFirst();

@@ -16,7 +16,7 @@ import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
-import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.session.EndpointQuery;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -94,7 +94,7 @@ record PresentCluster(
 
     private Optional<ClusterRecord> onDisk() throws InterruptedException {
         for (Node node : hosts) {
-            Optional<DataDirectory> data = node.readData()
+            Optional<StoredIdentity> data = node.readIdentity()
                     .filter(found -> found.clusterId() != 0 && found.database().isPresent());
             if (data.isPresent()) {
                 return data.flatMap(found -> record(

@@ -153,7 +153,9 @@ public final class ForceNewCluster implements RecoveryOperation {
         SurvivorChoice choice = choice(context, stages.nodes());
         SurvivingData surviving = new SurvivingData(file, stages.first());
         data = Optional.of(surviving);
-        SalvageData step = new SalvageData(choice, surviving, stages.tools(), this::found);
+        List<Survivor> earlier =
+                surveyed.or(() -> survivors).map(Survivors::found).orElse(List.of());
+        SalvageData step = new SalvageData(choice, surviving, stages.tools(), earlier, this::found);
         Stage check = Stage.of(new CheckSurvivors(choice, surviving, surveyed, best -> chosen = Optional.of(best)));
         return Stage.sequence(
                 context.inspectedTogether(List.of(

@@ -4,6 +4,8 @@ import dev.quorate.backup.salvage.LogReplay;
 import dev.quorate.backup.salvage.LossList;
 import dev.quorate.backup.salvage.SalvageReport;
 import dev.quorate.backup.snapshot.HostRestoreTools;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.InformedStep;
@@ -25,12 +27,22 @@ final class SalvageData extends InformedStep<Survivors> {
     private final SurvivingData data;
     private final HostRestoreTools tools;
     private final Consumer<Survivors> seen;
+    private final List<Survivor> earlier;
 
     private List<String> result = List.of();
     private String limit = "";
 
-    /** @param seen receives what is left of the cluster */
-    SalvageData(SurvivorChoice choice, SurvivingData data, HostRestoreTools tools, Consumer<Survivors> seen) {
+    /**
+     * @param earlier what the preview has found
+     * @param seen receives what is left of the cluster
+     */
+    SalvageData(
+            SurvivorChoice choice,
+            SurvivingData data,
+            HostRestoreTools tools,
+            List<Survivor> earlier,
+            Consumer<Survivors> seen) {
+        this.earlier = earlier;
         this.tools = tools;
         this.choice = choice;
         this.data = data;
@@ -45,7 +57,7 @@ final class SalvageData extends InformedStep<Survivors> {
     /** Once the snapshot exists, members may have their new data, which must not be compared. */
     @Override
     protected Survivors find() throws InterruptedException {
-        return data.exists() ? Survivors.NONE : choice.read();
+        return data.exists() ? Survivors.NONE : choice.read(earlier);
     }
 
     @Override
@@ -94,8 +106,27 @@ final class SalvageData extends InformedStep<Survivors> {
         return loss.stream().map(text -> text + hint).toList();
     }
 
+    /** To apply the end of the log, etcd also reads the files that were skipped here. If they are damaged, the rest can still be saved. */
     @Override
     protected void change(Survivors survivors) throws InterruptedException {
+        try {
+            save(survivors);
+        } catch (OperatorException e) {
+            if (!survivors.found().getFirst().data().isUnexamined()
+                    || e.failure().exitCode() != ExitCode.ERROR) {
+                throw e;
+            }
+            Survivors examined = choice.read();
+            if (examined.found().stream().allMatch(each -> each.data().startable())
+                    || choice.refusal(examined).isPresent()) {
+                throw e;
+            }
+            seen.accept(examined);
+            save(examined);
+        }
+    }
+
+    private void save(Survivors survivors) throws InterruptedException {
         Survivor best = survivors.found().getFirst();
         SalvagedLog.of(best.data()).keepWith(data.file());
         Path list = data.file().resolveSibling(data.name() + LossList.SUFFIX);

@@ -19,9 +19,23 @@ public record Survivor(Node node, DataDirectory data) implements MemberCopy {
 
     /** Those of {@code nodes} that have data. They may run meanwhile. */
     static List<Survivor> among(List<Node> nodes) throws InterruptedException {
-        return ParallelWork.onHosts(nodes, node -> MemberData.of(node).map(data -> new Survivor(node, data))).stream()
+        return among(nodes, List.of());
+    }
+
+    /** @param earlier what this command has found before it stopped the members */
+    static List<Survivor> among(List<Node> nodes, List<Survivor> earlier) throws InterruptedException {
+        return ParallelWork.onHosts(nodes, node -> read(node, earlier)).stream()
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private static Optional<Survivor> read(Node node, List<Survivor> earlier) throws InterruptedException {
+        Optional<Survivor> before = earlier.stream()
+                .filter(each -> each.member().equals(node.name()))
+                .findFirst();
+        Optional<DataDirectory> found =
+                before.isPresent() ? MemberData.since(before.get().data(), node) : MemberData.of(node);
+        return found.map(data -> new Survivor(node, data));
     }
 
     @Override

@@ -40,10 +40,15 @@ record SurvivorChoice(
     }
 
     Survivors read() throws InterruptedException {
+        return read(List.of());
+    }
+
+    /** @param earlier what this command has found before it stopped the members */
+    Survivors read(List<Survivor> earlier) throws InterruptedException {
         if (from.isPresent()) {
-            return chosen();
+            return chosen(earlier);
         }
-        List<Survivor> all = new ArrayList<>(Survivor.among(nodes));
+        List<Survivor> all = new ArrayList<>(Survivor.among(nodes, earlier));
         List<Survivor> current =
                 all.stream().filter(DataRanking.of(all, known)::isCurrent).toList();
         List<SalvageSource> best = combined(current).best();
@@ -81,8 +86,8 @@ record SurvivorChoice(
     }
 
     /** The operator's choice overrides every exclusion but that for damage. */
-    private Survivors chosen() throws InterruptedException {
-        List<Survivor> named = named(from);
+    private Survivors chosen(List<Survivor> earlier) throws InterruptedException {
+        List<Survivor> named = named(from, earlier);
         List<Survivor> chosen = new ArrayList<>();
         for (Survivor member : named) {
             CombinedData others = combined(member.data().mayGainByOtherDatabase() ? Survivor.among(nodes) : List.of());
@@ -96,15 +101,17 @@ record SurvivorChoice(
                 chosen.stream().map(Survivor::files).toList());
     }
 
-    private List<Survivor> named(Optional<String> name) throws InterruptedException {
-        return Survivor.among(nodes.stream()
-                .filter(node -> name.equals(Optional.of(node.name())))
-                .toList());
+    private List<Survivor> named(Optional<String> name, List<Survivor> earlier) throws InterruptedException {
+        return Survivor.among(
+                nodes.stream()
+                        .filter(node -> name.equals(Optional.of(node.name())))
+                        .toList(),
+                earlier);
     }
 
     /** What has the database that the log of {@code survivor} continues, if that is not its own. */
     CombinedData baseOf(Survivor survivor) throws InterruptedException {
-        return combined(named(survivor.data().part().flatMap(UsablePart::other).map(OtherDatabase::name)));
+        return combined(named(survivor.data().part().flatMap(UsablePart::other).map(OtherDatabase::name), List.of()));
     }
 
     private CombinedData combined(List<Survivor> members) {

@@ -7,8 +7,8 @@ import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.MemberDatabase;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ public record WayBack(RestartMember restart, ChangedFiles files, List<Step> undo
         if (former.isEmpty()) {
             return Optional.empty();
         }
-        Optional<MemberDatabase> database = node.readData().flatMap(DataDirectory::database);
+        Optional<MemberDatabase> database = node.readIdentity().flatMap(StoredIdentity::database);
         if (database.isEmpty()) {
             return Optional.of(
                     "Quorate could not check whether etcd %s can still use the data".formatted(former.get()));

@@ -6,6 +6,7 @@ import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.cluster.log.LogReason;
 import dev.quorate.cluster.node.ImageScript;
 import dev.quorate.cluster.node.Node;
@@ -35,6 +36,25 @@ public final class MemberData {
         return ifOnVolume(() -> read(node));
     }
 
+    /**
+     * Like {@link #of}, for a member that may have been stopped since {@code earlier} was read. If it was running then, the older files of its
+     * log are skipped: etcd has read them, and the database has their entries. Any sign of damage leads to a whole examination.
+     */
+    public static Optional<DataDirectory> since(DataDirectory earlier, Node node) throws InterruptedException {
+        // A database that is checked is compared with all files, where they are quickly read.
+        boolean worthwhile = node.host().isDistant() || earlier.integrity() instanceof Integrity.NotChecked;
+        if (!earlier.isUnexamined()
+                || !earlier.hasAppliedOlderFiles()
+                || !worthwhile
+                || node.status().alive()) {
+            return of(node);
+        }
+        return ifOnVolume(() -> {
+            Optional<DataDirectory> found = node.readData().filter(data -> data.continuesCleanly(earlier));
+            return found.isPresent() && LogReason.fatal(node).isEmpty() ? checked(node, found.get()) : examine(node);
+        });
+    }
+
     /** The result of {@code query} about the files of a member; empty if it has no volume, and so no files. */
     public static <T> Optional<T> ifOnVolume(Pending.Work<Optional<T>> query) throws InterruptedException {
         try {
@@ -60,7 +80,8 @@ public final class MemberData {
 
     /** If its database is damaged, only an examination finds what can be saved. */
     private static Optional<DataDirectory> checked(Node node, DataDirectory running) throws InterruptedException {
-        Integrity integrity = served(node);
+        Integrity integrity = unlessUnreadable(
+                () -> DataDirectories.on(node.host()).checkAsRead(running, node.dataDirectory(), largest(node)));
         return integrity instanceof Integrity.Damaged ? examine(node) : Optional.of(running.with(integrity));
     }
 
@@ -78,16 +99,22 @@ public final class MemberData {
     /** The data, if two examinations find the same damage. A file that is written meanwhile can look damaged once. */
     private static Optional<DataDirectory> lastingDamage(Node node) throws InterruptedException {
         Optional<String> damage = examine(node).flatMap(DataDirectory::damage);
-        return damage.isEmpty()
-                ? Optional.empty()
-                : examine(node).filter(data -> data.damage().equals(damage));
+        try (var _ = ReadScope.unremembered()) {
+            return damage.isEmpty()
+                    ? Optional.empty()
+                    : examine(node).filter(data -> data.damage().equals(damage));
+        }
     }
 
     /** The state of the database that a running member serves. */
     public static Integrity served(Node node) throws InterruptedException {
+        return unlessUnreadable(() ->
+                DataDirectories.on(node.host()).checkRunning(node.dataDirectory(), node.logDirectory(), largest(node)));
+    }
+
+    private static Integrity unlessUnreadable(Pending.Work<Integrity> check) throws InterruptedException {
         try {
-            return DataDirectories.on(node.host())
-                    .checkRunning(node.dataDirectory(), node.logDirectory(), largest(node));
+            return check.run();
         } catch (OperatorException e) {
             return new Integrity.NotChecked("cannot be read (" + e.failure().what() + ")");
         }
@@ -106,11 +133,15 @@ public final class MemberData {
 
     /**
      * etcd starts with a log that ends before the database, and then ignores as many entries as it lacks. The log is read again
-     * because it was read before the database.
+     * because it may have been read before the database.
      */
     private static boolean lacksEntries(Node node, DataDirectory data) throws InterruptedException {
-        return data.logEndsBefore(data)
-                && node.readData().filter(later -> later.logEndsBefore(data)).isPresent();
+        try (var _ = ReadScope.unremembered()) {
+            return data.logEndsBefore(data)
+                    && node.readData()
+                            .filter(later -> later.logEndsBefore(data))
+                            .isPresent();
+        }
     }
 
     /**

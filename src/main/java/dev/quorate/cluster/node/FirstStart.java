@@ -30,7 +30,7 @@ public final class FirstStart {
 
     /** An etcd that could not join leaves a database without members. */
     public static boolean hasJoined(Node node) throws InterruptedException {
-        return node.readData()
+        return node.readIdentity()
                 .filter(data -> data.database().stream()
                         .flatMap(database -> database.cluster().members().stream())
                         .anyMatch(member -> member.id() == data.memberId()))

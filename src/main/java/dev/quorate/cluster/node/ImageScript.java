@@ -3,7 +3,7 @@ package dev.quorate.cluster.node;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
-import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.StoredIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -72,7 +72,7 @@ public record ImageScript(Node node, boolean removesOnStop, Container container)
     private void storeId() throws InterruptedException {
         List<String> files = node.files().list(node.dataDirectory());
         if (!files.contains("member_id") && (removesOnStop || files.contains("member_id.old"))) {
-            Optional<DataDirectory> data = node.readData();
+            Optional<StoredIdentity> data = node.readIdentity();
             if (data.isPresent()) {
                 run("store-id", Long.toHexString(data.get().memberId()));
             }

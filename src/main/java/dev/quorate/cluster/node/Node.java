@@ -16,6 +16,7 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.cluster.binary.InstalledEtcd;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.RenderedFile;
@@ -190,6 +191,11 @@ public record Node(
     /** Reads its data on its host; empty if it has none. See {@link DataDirectories#read(Path, Path)}. */
     public Optional<DataDirectory> readData() throws InterruptedException {
         return DataDirectories.on(host).read(dataDirectory(), logDirectory());
+    }
+
+    /** The IDs and the member list in its data; empty if it has none. Much cheaper than {@link #readData}. */
+    public Optional<StoredIdentity> readIdentity() throws InterruptedException {
+        return DataDirectories.on(host).identity(dataDirectory(), logDirectory());
     }
 
     public RenderedFile configurationFile() {

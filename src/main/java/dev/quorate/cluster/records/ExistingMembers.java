@@ -12,7 +12,7 @@ import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
-import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Files;
@@ -103,8 +103,8 @@ public final class ExistingMembers {
 
     private static List<Member> listedIn(List<Node> holders) throws InterruptedException {
         for (Node node : holders) {
-            List<Member> listed = node.readData()
-                    .flatMap(DataDirectory::database)
+            List<Member> listed = node.readIdentity()
+                    .flatMap(StoredIdentity::database)
                     .map(database -> database.cluster().members())
                     .orElse(List.of());
             if (!listed.isEmpty()) {

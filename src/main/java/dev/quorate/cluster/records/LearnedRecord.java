@@ -38,7 +38,7 @@ public final class LearnedRecord {
                 .filter(found ->
                         found.leftOut().stream().anyMatch(old -> old.name().equals(member.name())));
         return record.isPresent()
-                && member.readData()
+                && member.readIdentity()
                         .filter(data -> record.get().retires(member.name(), data.clusterId(), data.memberId()))
                         .isPresent();
     }

@@ -9,6 +9,7 @@ import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.Lexed;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.SourceText;
+import dev.quorate.format.datadir.KeptDownloads;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.InnerCommands;
@@ -197,7 +198,8 @@ public final class CommandExecutor {
         target.take(output -> {
             CommandInvocation invocation = new CommandInvocation(parsed, guard, output);
             safeguards.audit().around(parsed, session, streams.error(), () -> {
-                try (var _ = CommandScope.open(session, invocation::note)) {
+                try (var _ = CommandScope.open(session, invocation::note);
+                        var _ = KeptDownloads.open()) {
                     guard.pass(parsed, invocation);
                     execute(invocation, session);
                 } catch (OperatorException e) {

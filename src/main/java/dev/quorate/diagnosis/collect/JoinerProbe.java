@@ -20,6 +20,7 @@ import dev.quorate.diagnosis.evidence.AddedMembers;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterState;
@@ -118,7 +119,7 @@ public record JoinerProbe(ClusterHosts hosts, TrustedHosts trusted) {
             String list = UnmanagedMember.of(found.name(), added).initialCluster(members(evidence));
             boolean runs = host.services().status(found.unit()).alive();
             if (found.data().isPresent()) {
-                DataDirectory data = found.data().get();
+                StoredIdentity data = found.data().get();
                 long own = evidence.clusterId()
                         .orElseThrow(() -> OperatorException.of(
                                 ExitCode.ERROR,

@@ -1,8 +1,8 @@
 package dev.quorate.format.datadir;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -33,6 +33,15 @@ public final class DataDirectories {
 
     private final DirectoryFiles files;
 
+    /** Tells apart the results that a host remembers. */
+    private enum Query {
+        IDENTITY,
+        END,
+        START,
+        RUNNING,
+        DATABASE
+    }
+
     DataDirectories(DirectoryFiles files) {
         this.files = files;
     }
@@ -61,10 +70,51 @@ public final class DataDirectories {
      * @throws OperatorException if a file cannot be read; one that is damaged is no error
      */
     public Optional<DataDirectory> read(Path dataDirectory, Path logDirectory) throws InterruptedException {
+        return files.once(
+                Query.END, List.of(logDirectory, snap(dataDirectory)), () -> readEnd(dataDirectory, logDirectory));
+    }
+
+    private Optional<DataDirectory> readEnd(Path dataDirectory, Path logDirectory) throws InterruptedException {
         return settled(dataDirectory, () -> {
-            Optional<MemberLog> log = LogReader.readEnd(files, logDirectory);
-            return log.isPresent() ? Optional.of(withDatabase(dataDirectory, log.get())) : Optional.empty();
+            List<String> names = LogReader.names(files, logDirectory);
+            if (names.isEmpty()) {
+                return Optional.empty();
+            }
+            try (Pending<SnapDirectory> snap = files.ask(() -> reading(dataDirectory, () -> readSnap(dataDirectory)))) {
+                Optional<MemberLog> log = LogReader.readEnd(files, logDirectory, names);
+                return log.map(snap.get()::with);
+            }
         });
+    }
+
+    /** Like {@link #read(Path, Path)}, but reads the log to its end only if something looks damaged. */
+    public Optional<StoredIdentity> identity(Path dataDirectory, Path logDirectory) throws InterruptedException {
+        return files.once(
+                List.of(Query.IDENTITY, dataDirectory),
+                List.of(logDirectory),
+                () -> readIdentity(dataDirectory, logDirectory));
+    }
+
+    /** For a data directory whose write-ahead log is where etcd puts it. */
+    public Optional<StoredIdentity> identity(Path dataDirectory) throws InterruptedException {
+        return identity(dataDirectory, dataDirectory.resolve("member").resolve("wal"));
+    }
+
+    private Optional<StoredIdentity> readIdentity(Path dataDirectory, Path logDirectory) throws InterruptedException {
+        List<String> names = reading(dataDirectory, () -> LogReader.names(files, logDirectory));
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        try (Pending<Optional<MemberDatabase>> stored =
+                files.ask(() -> readDatabase(snap(dataDirectory).resolve("db")))) {
+            Optional<StoredMessage> ids =
+                    reading(dataDirectory, () -> LogReader.readMetadata(files, logDirectory.resolve(names.getLast())));
+            Optional<MemberDatabase> database = stored.get();
+            return ids.isPresent() && database.isPresent()
+                    ? Optional.of(
+                            new StoredIdentity(ids.get().number(1), ids.get().number(2), database))
+                    : read(dataDirectory, logDirectory).map(DataDirectory::identity);
+        }
     }
 
     /**
@@ -76,8 +126,11 @@ public final class DataDirectories {
      */
     public Optional<DataDirectory> examine(Path dataDirectory, Path logDirectory, long largest)
             throws InterruptedException {
-        return settled(
-                dataDirectory, () -> new StartCheck(files, snap(dataDirectory), logDirectory).run(largest, false));
+        var check = new StartCheck(files, snap(dataDirectory), logDirectory);
+        return files.once(
+                List.of(Query.START, largest),
+                List.of(logDirectory, snap(dataDirectory)),
+                () -> settled(dataDirectory, () -> check.run(largest, false)));
     }
 
     /** Like {@link #examine}, with all pages and any contradiction, for a copy whose {@code member} directory may have another name. */
@@ -103,7 +156,26 @@ public final class DataDirectories {
     /** Checks the database of a member that runs, if it has at most {@code largest} bytes. */
     public Integrity checkRunning(Path dataDirectory, Path logDirectory, long largest) throws InterruptedException {
         var check = new RunningCheck(files, snap(dataDirectory).resolve("db"), logDirectory);
-        return reading(dataDirectory, () -> check.run(largest));
+        return files.once(
+                List.of(Query.RUNNING, dataDirectory, logDirectory, largest),
+                List.of(),
+                () -> reading(dataDirectory, () -> check.run(largest)));
+    }
+
+    /** Like {@link #checkRunning}, on the bytes with which {@code justRead} was read. Only damage is confirmed on the host. */
+    public Integrity checkAsRead(DataDirectory justRead, Path dataDirectory, long largest) throws InterruptedException {
+        Path log = justRead.log().end().file();
+        Path logDirectory = log.resolveSibling("");
+        Optional<DirectoryFiles> kept = files.asLastRead(log);
+        if (kept.isPresent() && !justRead.logEndsBefore(justRead)) {
+            var check = new RunningCheck(kept.get(), snap(dataDirectory).resolve("db"), logDirectory);
+            Integrity found = files.once(
+                    List.of(justRead, largest), List.of(), () -> reading(dataDirectory, () -> check.run(largest)));
+            if (!(found instanceof Integrity.Damaged)) {
+                return found;
+            }
+        }
+        return checkRunning(dataDirectory, logDirectory, largest);
     }
 
     /** The revision in the database alone; 0 if that is missing or damaged. */
@@ -115,6 +187,10 @@ public final class DataDirectories {
 
     /** What a database or a snapshot says, without a check of all its pages; empty if it is missing or damaged. */
     public Optional<MemberDatabase> database(Path file) throws InterruptedException {
+        return files.once(List.of(Query.DATABASE, file), List.of(), () -> readDatabase(file));
+    }
+
+    private Optional<MemberDatabase> readDatabase(Path file) throws InterruptedException {
         return reading(file, () -> {
             try (SeekableByteChannel channel = files.open(file)) {
                 return Optional.of(DatabaseReader.read(channel));
@@ -126,7 +202,7 @@ public final class DataDirectories {
 
     /** The last revisions of a database or a snapshot; empty if it is missing or damaged. */
     public Optional<NewestChanges> newestChanges(Path file) throws InterruptedException {
-        Optional<MemberDatabase> database = database(file);
+        Optional<MemberDatabase> database = readDatabase(file);
         if (database.isEmpty()) {
             return Optional.empty();
         }
@@ -289,36 +365,30 @@ public final class DataDirectories {
         return interruption;
     }
 
-    private DataDirectory withDatabase(Path dataDirectory, MemberLog log) throws IOException, InterruptedException {
-        Optional<String> damage = log.damage().map(what -> "the write-ahead log file " + what);
+    /** The content of {@code member/snap}. There is either a database or damage. */
+    private record SnapDirectory(RaftSnapshots snapshots, Optional<MemberDatabase> database, Optional<String> damage) {
+
+        DataDirectory with(MemberLog log) {
+            return new DataDirectory(
+                    log,
+                    database,
+                    log.damage()
+                            .map(what -> "the write-ahead log file " + what)
+                            .or(() -> damage)
+                            .or(() -> database.flatMap(found -> snapshots.mismatch(log, found))));
+        }
+    }
+
+    private SnapDirectory readSnap(Path dataDirectory) throws IOException, InterruptedException {
         Path snap = snap(dataDirectory);
         // Listed first: a running member writes its database before a snapshot.
         RaftSnapshots snapshots = new RaftSnapshots(files.names(snap));
         try (SeekableByteChannel channel = files.open(snap.resolve("db"))) {
-            MemberDatabase database = DatabaseReader.read(channel);
-            return new DataDirectory(log, Optional.of(database), damage.or(() -> snapshots.mismatch(log, database)));
+            return new SnapDirectory(snapshots, Optional.of(DatabaseReader.read(channel)), Optional.empty());
         } catch (DamagedException e) {
-            return new DataDirectory(log, Optional.empty(), damage.or(() -> Optional.of("the database " + e.what())));
+            return new SnapDirectory(snapshots, Optional.empty(), Optional.of("the database " + e.what()));
         } catch (NoSuchFileException e) {
-            return new DataDirectory(log, Optional.empty(), damage.or(() -> Optional.of("the database is missing")));
-        }
-    }
-
-    /** The files of a host, read in parts, so that a database of any size is no more work than a small one. */
-    private record HostDirectoryFiles(Host host) implements DirectoryFiles {
-
-        @Override
-        public List<String> names(Path directory) throws InterruptedException {
-            return host.files().list(directory);
-        }
-
-        @Override
-        public SeekableByteChannel open(Path file) throws IOException, InterruptedException {
-            FileFacts facts = host.files()
-                    .stat(file)
-                    .filter(FileFacts::isFile)
-                    .orElseThrow(() -> new NoSuchFileException(file.toString()));
-            return HostFileChannel.of(host, file, facts.size());
+            return new SnapDirectory(snapshots, Optional.empty(), Optional.of("the database is missing"));
         }
     }
 

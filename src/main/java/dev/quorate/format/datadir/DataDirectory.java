@@ -200,6 +200,29 @@ public record DataDirectory(
         return startable() && voters() > 1 && behind > voters() / 2;
     }
 
+    /** Whether its log has had files before its last, and its database has applied all their entries. */
+    public boolean hasAppliedOlderFiles() {
+        long first = LogReader.firstIndex(log.end().file());
+        return first > 0 && consistentIndex() >= first - 1;
+    }
+
+    /** Whether only the end of its log was read, and no damage was found. */
+    public boolean isUnexamined() {
+        return startable() && entries.runs().isEmpty();
+    }
+
+    /** Whether it is the data of {@code earlier}, has lost nothing since, and gives no reason to read the older files of its log. */
+    public boolean continuesCleanly(DataDirectory earlier) {
+        return startable()
+                && !log.torn()
+                && !logEndsBefore(this)
+                && hasAppliedOlderFiles()
+                && memberId() == earlier.memberId()
+                && clusterId() == earlier.clusterId()
+                && log.last().compareTo(earlier.log.last()) >= 0
+                && consistentIndex() >= earlier.consistentIndex();
+    }
+
     /** Whether etcd can start with it. */
     public boolean startable() {
         return damage.isEmpty();
@@ -287,9 +310,10 @@ public record DataDirectory(
 
     /** The entry of its member in its own member list. */
     public Optional<Member> ownEntry() {
-        return database().stream()
-                .flatMap(found -> found.cluster().members().stream())
-                .filter(member -> member.id() == memberId())
-                .findFirst();
+        return identity().ownEntry();
+    }
+
+    public StoredIdentity identity() {
+        return new StoredIdentity(memberId(), clusterId(), database);
     }
 }

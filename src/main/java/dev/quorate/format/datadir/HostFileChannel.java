@@ -1,6 +1,7 @@
 package dev.quorate.format.datadir;
 
 import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
@@ -9,26 +10,39 @@ import dev.quorate.format.bolt.UnreadableBlocks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.NonWritableChannelException;
 import java.nio.channels.SeekableByteChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
 /** Reads a file of a host in blocks. Whoever reads on in order gets more of them with each command. */
 public final class HostFileChannel implements SeekableByteChannel {
 
-    private static final int BLOCK = 1 << 16;
-    private static final int MAX_BLOCKS = 64;
+    static final int BLOCK = 1 << 16;
+
+    /** Just below 8 MiB, so that the buffer for the reply does not double once more. */
+    static final int MAX_BLOCKS = 120;
+
+    private static final int WORTH_A_COMMAND = 1 << 20;
     private static final int RECENT_BLOCKS = 64;
+    static final Duration MAX_DOWNLOAD_TIME = Duration.ofMinutes(2);
     private static final Pattern COUNTS = Pattern.compile("(?m)(^| )\\d+\\+\\d+( |$)");
-    private static final ShellScript COMPRESSED = ShellScript.file("read-compressed", "read a file");
+
+    /** Its arguments are the words of a command. */
+    public static final ShellScript COMPRESSED = ShellScript.file("read-compressed", "read a file");
 
     private final long size;
     private final Ranges ranges;
+    private final Runnable onClose;
 
     /** Reads one of the {@link UnreadableBlocks}' size, where {@link #ranges} has returned too little. */
     private final SingleBlocks singleBlocks;
@@ -42,7 +56,7 @@ public final class HostFileChannel implements SeekableByteChannel {
     private long position;
     private boolean open = true;
 
-    /** Returns a part of the file. Both numbers are multiples of 64 KiB. */
+    /** Returns a part of the file, or its first blocks. Both numbers are multiples of 64 KiB. */
     @FunctionalInterface
     public interface Ranges {
         byte[] read(long start, int length) throws InterruptedException;
@@ -54,21 +68,68 @@ public final class HostFileChannel implements SeekableByteChannel {
     }
 
     public HostFileChannel(long size, Ranges ranges) {
-        this(size, ranges, _ -> new byte[0]);
+        this(size, ranges, _ -> new byte[0], () -> {});
     }
 
-    private HostFileChannel(long size, Ranges ranges, SingleBlocks singleBlocks) {
+    private HostFileChannel(long size, Ranges ranges, SingleBlocks singleBlocks, Runnable onClose) {
+        this.onClose = onClose;
         this.size = size;
         this.ranges = ranges;
         this.singleBlocks = singleBlocks;
     }
 
+    /** Opens {@code file} as it is now, and uses the {@link KeptDownloads}. The calling thread must close the result. */
+    public static HostFileChannel open(Host host, Path file) throws NoSuchFileException, InterruptedException {
+        Optional<HostFileChannel> compared = kept(host, file);
+        if (compared.isPresent()) {
+            return compared.get();
+        }
+        FileFacts facts = host.files()
+                .stat(file)
+                .filter(FileFacts::isFile)
+                .orElseThrow(() -> new NoSuchFileException(file.toString()));
+        return of(host, file, facts.size());
+    }
+
+    /** Like {@link #open(Host, Path)}, for a file that is known to exist. */
+    public static HostFileChannel open(Host host, Path file, long size) throws InterruptedException {
+        return kept(host, file).orElseGet(() -> of(host, file, size));
+    }
+
+    private static Optional<HostFileChannel> kept(Host host, Path file) throws InterruptedException {
+        Optional<HostFileCopy> copy = KeptDownloads.of(host, file);
+        return copy.isPresent() ? copy.get().open(host) : Optional.empty();
+    }
+
+    /** Announces that the first {@code length} bytes of an {@linkplain #open open} file will all be read, in any order. */
+    public static void readAhead(Host host, Path file, long length) {
+        KeptDownloads.of(host, file).ifPresent(copy -> copy.readAhead(length));
+    }
+
+    /** Writes the beginning of {@code file}, as far as this command has downloaded it already. Returns the number of bytes. */
+    public static long copyKept(Host host, Path file, OutputStream target) throws IOException, InterruptedException {
+        Optional<HostFileCopy> copy = KeptDownloads.of(host, file).filter(found -> found.size() > WORTH_A_COMMAND);
+        Optional<HostFileChannel> compared = copy.isPresent() ? copy.get().open(host) : Optional.empty();
+        if (compared.isEmpty()) {
+            return 0;
+        }
+        try (HostFileChannel channel = compared.get()) {
+            long end = copy.orElseThrow().firstGap();
+            ByteBuffer block = ByteBuffer.allocate(BLOCK);
+            while (channel.position() < end && channel.read(block.clear()) > 0) {
+                target.write(block.array(), 0, block.position());
+            }
+            return channel.position();
+        }
+    }
+
+    /** For a file that is read only once. */
     public static HostFileChannel of(Host host, Path file, long size) {
-        return new HostFileChannel(
-                size,
-                (start, length) -> read(
-                        host, file, "if=" + file, "bs=" + BLOCK, "skip=" + start / BLOCK, "count=" + length / BLOCK),
-                start -> readBlock(host, file, start));
+        return of(host, file, size, (start, length) -> download(host, file, start, length), () -> {});
+    }
+
+    static HostFileChannel of(Host host, Path file, long size, Ranges ranges, Runnable onClose) {
+        return new HostFileChannel(size, ranges, start -> readBlock(host, file, start), onClose);
     }
 
     private static byte[] readBlock(Host host, Path file, long start)
@@ -83,23 +144,40 @@ public final class HostFileChannel implements SeekableByteChannel {
 
     /** Fails unless dd could open the file. It then reports its counts of blocks, in any language, even after an error of the disk. */
     private static CommandResult dd(Host host, Path file, Object... operands) throws InterruptedException {
-        CommandResult result = host.run(ShellCommand.reads("dd", operands).called("read " + file));
+        CommandResult result = host.run(ShellCommand.reads("dd", operands)
+                .called("read " + file)
+                .within(MAX_DOWNLOAD_TIME)
+                .unremembered());
         boolean opened = COUNTS.matcher(result.errorText()).find();
         return opened ? result : result.orThrow();
     }
 
     /** If compression fails, as without gzip, the plain command shows whether the file can be read. */
-    private static byte[] read(Host host, Path file, Object... operands) throws InterruptedException {
+    static byte[] download(Host host, Path file, long start, int length) throws InterruptedException {
+        Object[] operands = {"if=" + file, "bs=" + BLOCK, "skip=" + start / BLOCK, "count=" + length / BLOCK};
         if (host.isDistant()) {
-            CommandResult compressed = host.run(COMPRESSED.reads(operands));
-            if (compressed.succeeded()) {
-                try (InputStream plain = new GZIPInputStream(new ByteArrayInputStream(compressed.output()), BLOCK)) {
-                    return plain.readNBytes(MAX_BLOCKS * BLOCK);
-                } catch (IOException _) { // read again below
-                }
+            CommandResult compressed = host.run(COMPRESSED
+                    .reads(ShellCommand.reads("dd", operands).words().toArray())
+                    .within(MAX_DOWNLOAD_TIME)
+                    .unremembered());
+            Optional<byte[]> plain = compressed.succeeded() ? decompressed(compressed.output()) : Optional.empty();
+            if (plain.isPresent()) {
+                return plain.get();
             }
         }
         return dd(host, file, operands).output();
+    }
+
+    /** Empty unless {@code bytes} are the output of gzip, which ends with the length of its input. */
+    static Optional<byte[]> decompressed(byte[] bytes) {
+        try (InputStream plain = new GZIPInputStream(new ByteArrayInputStream(bytes), BLOCK)) {
+            int length = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getInt(bytes.length - Integer.BYTES);
+            byte[] content = new byte[Math.clamp(length, 0, MAX_BLOCKS * BLOCK)];
+            boolean whole = plain.readNBytes(content, 0, content.length) == length && plain.read() < 0;
+            return whole ? Optional.of(content) : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -178,6 +256,9 @@ public final class HostFileChannel implements SeekableByteChannel {
 
     @Override
     public void close() {
-        open = false;
+        if (open) {
+            open = false;
+            onClose.run();
+        }
     }
 }

@@ -2,17 +2,19 @@ package dev.quorate.format.datadir;
 
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.UnreadableBlockException;
+import dev.quorate.format.store.StoredMessage;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the files of a write-ahead log in order. One checksum runs through all of them, so a missing file is damage, too. */
 final class LogReader {
 
-    private static final Pattern NAME = Pattern.compile("\\p{XDigit}{16}-\\p{XDigit}{16}\\.wal");
+    private static final Pattern NAME = Pattern.compile("\\p{XDigit}{16}-(\\p{XDigit}{16})\\.wal");
 
     private final DirectoryFiles files;
     private final Path directory;
@@ -43,10 +45,11 @@ final class LogReader {
      * Reads the last file, and those before it until one has an entry. Each file begins with the member's ID and the state at
      * that time, so nothing older is needed to know where the log ends.
      *
+     * @param names see {@link #names}
      * @return empty if there is no log
      */
-    static Optional<MemberLog> readEnd(DirectoryFiles files, Path directory) throws IOException, InterruptedException {
-        List<String> names = names(files, directory);
+    static Optional<MemberLog> readEnd(DirectoryFiles files, Path directory, List<String> names)
+            throws IOException, InterruptedException {
         for (int first = names.size() - 1; first >= 0; first--) {
             var reader = new LogReader(files, directory, false, Listener.NONE);
             reader.read(names.subList(first, names.size()));
@@ -65,6 +68,21 @@ final class LogReader {
         return reader;
     }
 
+    /** The record with the IDs, which follows the checksum at the beginning of each file; empty if it is damaged. */
+    static Optional<StoredMessage> readMetadata(DirectoryFiles files, Path path)
+            throws IOException, InterruptedException {
+        try (SeekableByteChannel channel = files.open(path)) {
+            var file = new LogFile(channel, 0);
+            return file.next().isEmpty()
+                    ? Optional.empty()
+                    : file.next()
+                            .filter(record -> record.kind() == LogFile.METADATA)
+                            .map(LogFile.Entry::content);
+        } catch (DamagedException | UnreadableBlockException _) {
+            return Optional.empty();
+        }
+    }
+
     /** Reads only the newest file. */
     static LogContents readLastFile(DirectoryFiles files, Path directory, Listener listener)
             throws IOException, InterruptedException {
@@ -73,13 +91,19 @@ final class LogReader {
         return reader.contents;
     }
 
-    private static List<String> names(DirectoryFiles files, Path directory) throws IOException, InterruptedException {
+    static List<String> names(DirectoryFiles files, Path directory) throws IOException, InterruptedException {
         return files.names(directory).stream().filter(name -> isLogFile(name)).toList();
     }
 
     /** etcd ignores other names, such as the {@code ._} files that macOS adds to a copy. */
     static boolean isLogFile(String name) {
         return NAME.matcher(name).matches();
+    }
+
+    /** The index that the next entry had when etcd began {@code file}; 0 for the first file of a log. */
+    static long firstIndex(Path file) {
+        Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
+        return name.matches() ? Long.parseUnsignedLong(name.group(1), 16) : 0;
     }
 
     LogContents contents() {

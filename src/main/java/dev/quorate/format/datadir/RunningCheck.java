@@ -20,15 +20,18 @@ record RunningCheck(DirectoryFiles files, Path file, Path logDirectory) {
 
     Integrity run(long largest) throws IOException, InterruptedException {
         for (int reading = 0; reading < MAX_READINGS; reading++) {
-            List<Meta> before = metas();
+            List<Meta> before = List.of();
             boolean unchanged = false;
             try {
                 LogCheck.Walked walked;
-                try (BoltDatabase database = BoltDatabase.open(files.open(file))) {
+                try (SeekableByteChannel channel = files.open(file)) {
+                    before = metas(channel);
+                    BoltDatabase database = BoltDatabase.open(channel);
                     Optional<Integrity> skipped = DatabaseReader.tooLarge(database, largest);
                     if (skipped.isPresent()) {
                         return skipped.get();
                     }
+                    files.readAhead(file, database.size());
                     walked = LogCheck.Walked.of(
                             database, DatabaseReader.read(database).cluster(), new LoggedWrites());
                 }
@@ -46,6 +49,12 @@ record RunningCheck(DirectoryFiles files, Path file, Path logDirectory) {
 
     private List<Meta> metas() throws IOException, InterruptedException {
         try (SeekableByteChannel channel = files.open(file)) {
+            return metas(channel);
+        }
+    }
+
+    private static List<Meta> metas(SeekableByteChannel channel) throws IOException {
+        try {
             return BoltDatabase.metas(channel);
         } catch (DamagedException _) { // opening the database reports it
             return List.of();

@@ -5,6 +5,7 @@ import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.store.Integrity;
 import java.io.IOException;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -31,12 +32,14 @@ record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
         Optional<MemberDatabase> database = Optional.empty();
         Integrity integrity;
         long applied = 0;
-        try (BoltDatabase file = BoltDatabase.open(files.open(snap.resolve("db")))) {
+        try (SeekableByteChannel channel = files.open(snap.resolve("db"));
+                BoltDatabase file = BoltDatabase.open(channel)) {
             MemberDatabase found = DatabaseReader.read(file);
             applied = found.cluster().consistentIndex();
             damage = damage.isPresent() ? damage : mismatch(reader, found);
             Optional<Integrity> skipped =
                     damage.isPresent() ? Optional.empty() : DatabaseReader.tooLarge(file, largest);
+            files.readAhead(snap.resolve("db"), file.size());
             integrity = skipped.isPresent()
                     ? skipped.get()
                     : LogCheck.run(file, found.cluster(), writes, reader.contents(), strict);

@@ -125,6 +125,11 @@ final class SshHost implements Host {
     }
 
     @Override
+    public boolean isRemote() {
+        return true;
+    }
+
+    @Override
     public HostFiles files() {
         return new SshFiles(this);
     }

@@ -1,6 +1,5 @@
 package dev.quorate.change.recovery.clients;
 
-import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.format.bolt.BoltDatabase;
@@ -24,17 +23,13 @@ final class HostDatabase {
 
     /** Empty if the database is too large, missing or damaged. A member that writes meanwhile can make it look damaged. */
     static <T> Optional<T> read(Node node, Reader<T> reader) throws InterruptedException {
-        try {
-            Optional<FileFacts> file = node.files().stat(node.database());
-            if (file.isEmpty()) {
+        try (HostFileChannel file = HostFileChannel.open(node.host(), node.database());
+                BoltDatabase database = BoltDatabase.open(file)) {
+            if (database.size() > (node.host().isDistant() ? MAX_DISTANT_SIZE : MAX_SIZE)) {
                 return Optional.empty();
             }
-            try (BoltDatabase database = BoltDatabase.open(
-                    HostFileChannel.of(node.host(), node.database(), file.get().size()))) {
-                return database.size() <= (node.host().isDistant() ? MAX_DISTANT_SIZE : MAX_SIZE)
-                        ? Optional.of(reader.read(database))
-                        : Optional.empty();
-            }
+            HostFileChannel.readAhead(node.host(), node.database(), database.size());
+            return Optional.of(reader.read(database));
         } catch (IOException | DamagedException | OperatorException _) {
             if (Thread.interrupted()) {
                 throw new InterruptedException("interrupted while reading the database of " + node.name());

@@ -11,7 +11,7 @@ import dev.quorate.cluster.node.MemberMove;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.format.datadir.DataDirectories;
-import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.ConfigurationReader;
 import dev.quorate.model.nodeconfig.MemberTexts;
@@ -146,8 +146,9 @@ public record MemberOnHost(NodeLayout layout) {
         boolean moved = !peers.isEmpty()
                 && known().noneMatch(each -> places(each.settings().list(Setting.INITIAL_ADVERTISE_PEER_URLS))
                         .equals(peers));
-        Optional<DataDirectory> data = name.isPresent() || moved ? layout.node().readData() : Optional.empty();
-        Optional<Member> own = data.flatMap(DataDirectory::ownEntry);
+        Optional<StoredIdentity> data =
+                name.isPresent() || moved ? layout.node().readIdentity() : Optional.empty();
+        Optional<Member> own = data.flatMap(StoredIdentity::ownEntry);
         if (own.isEmpty()) {
             return Optional.empty();
         }

@@ -68,7 +68,7 @@ public record MoveFormerDataAside(JoiningMember newcomer, RunningCluster cluster
         }
         return newcomer.managed()
                 .orElseThrow()
-                .readData()
+                .readIdentity()
                 .map(data ->
                         data.memberId() != 0 && data.memberId() != learner.get().id())
                 .orElse(learner.get().started());

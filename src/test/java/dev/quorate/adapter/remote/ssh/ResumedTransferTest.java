@@ -18,6 +18,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
@@ -127,7 +128,7 @@ class ResumedTransferTest {
     void aDownloadWithAGapIsNotContinued() {
         try (var program = breaking("cat --", "sh -c \"$1\" | tr -d '\\001'", PLAIN)) {
             assertThatThrownBy(() -> HostDownload.copy(program.host(), local, new ByteArrayOutputStream()))
-                    .hasMessageContaining("was changed in transfer: 6291456 bytes were written");
+                    .hasMessageMatching(".* was changed in transfer: \\d+ bytes were written.*");
         }
     }
 
@@ -163,9 +164,35 @@ class ResumedTransferTest {
     void aDatabaseThatIsChangedOnItsWayIsNotKept() {
         try (var program = breaking("cat --", "sh -c \"$1\" | tr '\\001' '\\002'", PLAIN)) {
             assertThatThrownBy(() -> DownloadedSnapshot.save(program.host(), local, directory.resolve("copy"), _ -> {}))
+                    .hasMessageContaining("was changed in transfer");
+        }
+        assertThat(directory.toFile().list()).containsExactly("local");
+    }
+
+    @Test
+    void aDatabaseThatIsChangedBeforeItsCompressionIsNotKept(@TempDir Path programs) throws Exception {
+        try (var program =
+                breaking("cat --", withGzip(programs, "tr '\\001' '\\002' | PATH=${PATH#*:} gzip -1"), PLAIN)) {
+            assertThatThrownBy(() -> DownloadedSnapshot.save(program.host(), local, directory.resolve("copy"), _ -> {}))
                     .hasMessageContaining("another SHA-256 checksum");
         }
         assertThat(directory.toFile().list()).containsExactly("local");
+    }
+
+    @Test
+    void aDownloadNeedsNoGzip(@TempDir Path programs) throws Exception {
+        var copy = new ByteArrayOutputStream();
+        try (var program = breaking("cat --", withGzip(programs, "exit 127"), PLAIN)) {
+            HostDownload.copy(program.host(), local, copy);
+        }
+
+        assertThat(Arrays.mismatch(copy.toByteArray(), content)).isEqualTo(-1);
+    }
+
+    private static String withGzip(Path programs, String script) throws IOException {
+        Path gzip = Files.writeString(programs.resolve("gzip"), "#!/bin/sh\n" + script + "\n");
+        Files.setPosixFilePermissions(gzip, PosixFilePermissions.fromString("rwx------"));
+        return "PATH=" + programs + ":$PATH sh -c \"$1\"";
     }
 
     @Test

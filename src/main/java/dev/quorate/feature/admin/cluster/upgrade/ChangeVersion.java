@@ -48,7 +48,8 @@ record ChangeVersion(
                 stages.fetchPrograms(),
                 stages.preparePrograms(),
                 stages.trialStart(),
-                Stage.of(SaveSnapshot.before(rung.version().toString(), cluster, cluster.current(), snapshots, this::made)),
+                Stage.of(SaveSnapshot.before(
+                        rung.version().toString(), cluster, cluster.current(), snapshots, this::made)),
                 cluster.updateFileToApply(),
                 Stage.of(
                         step.flatMap(VersionStep::log).map(reason -> new SnapshotLog(running, rung.version(), reason))),
