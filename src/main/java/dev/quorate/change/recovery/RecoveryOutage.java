@@ -1,5 +1,7 @@
 package dev.quorate.change.recovery;
 
+import java.util.List;
+import dev.quorate.cluster.node.UnitHook;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.change.step.member.DeletedDatabases;
 import dev.quorate.change.step.member.StartMember;
@@ -99,7 +101,8 @@ final class RecoveryOutage {
 
         @Override
         public void apply() throws InterruptedException {
-            wasRunning = node.state() == ServiceStatus.State.RUNNING;
+            node.host().survey(List.of(node::status, () -> UnitHook.refusalOfErasure(node)));
+wasRunning = node.state() == ServiceStatus.State.RUNNING;
             stop.apply();
         }
 

@@ -36,10 +36,11 @@ final class ReplaceData implements DestructiveStep {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        data.survey();
         if (applied) {
-            parked = data.parked();
-        }
+parked = data.parked();
+} else {
+data.survey();
+}
         return switch (data.progress()) {
             case REPLACED -> StepState.done("has its new data");
             case NOTHING -> new StepState.UnknownUntil(RestoreData.TITLE, "", data.changes());

@@ -119,7 +119,7 @@ public record ClusterServices(ClusterHosts hosts, OperationTools tools, Auditor 
 
     /** Records the cluster's ID and revision, so that a later loss of data is noticed. */
     public void recordRevision(KnownCluster cluster) throws InterruptedException {
-        new SeenRevision(cluster.clusterDirectory()).update(tools.clients(), () -> connection(cluster));
+        new SeenRevision(cluster.clusterDirectory()).update(tools.clients().sharing(), () -> connection(cluster));
     }
 
     CopyCheck copyCheck(Invocation invocation, KnownCluster cluster, RecordUse use) {
