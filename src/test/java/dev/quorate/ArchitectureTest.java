@@ -250,7 +250,7 @@ class ArchitectureTest {
     /** Drills and the sandbox cause outages on purpose, and the commands of etcdctl do what they are told. */
     @ParameterizedTest
     @CsvSource({
-        "Services, stop|kill, StopMember|StopOldMember|ForceMember|DisturbMember|DrillContext|DataDamage",
+        "Services, stop|kill|killAndStop, StopMember|StopOldMember|ForceMember|DisturbMember|DrillContext|DataDamage",
         "Services, start, StartMember|DataDamage",
         "Services, restart, RestartMember|RestartUnresponsiveMember",
         "Membership, remove, RemoveMember|MemberCommands",

@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
@@ -60,10 +61,21 @@ public final class CheckHostIdentity implements CheckStep {
 
     /** Even the member's own address can be redirected by the SSH configuration, or be reused. */
     static Step of(OperationContext cluster, NodeLayout layout) {
+        return check(cluster, layout, ReusedAddress.of(cluster, layout));
+    }
+
+    /** For a plan that also asks {@code reuse} itself. */
+    public static Stage of(OperationContext cluster, NodeLayout layout, ReusedAddress reuse) {
+        return layout.runtime().site().hasSshHosts()
+                ? Stage.parallel(List.of(layout), member -> check(cluster, member, reuse))
+                : Stage.NONE;
+    }
+
+    private static Step check(OperationContext cluster, NodeLayout layout, ReusedAddress reuse) {
         return new CheckHostIdentity(
                 withHistory(layout, cluster),
                 mayLeadElsewhere(layout) ? Optional.of(() -> responding(cluster)) : Optional.empty(),
-                Optional.of(ReusedAddress.of(cluster, layout)));
+                Optional.of(reuse));
     }
 
     NodeSpec member() {
@@ -104,10 +116,12 @@ public final class CheckHostIdentity implements CheckStep {
     @Override
     public StepState inspect() throws InterruptedException {
         try (var addresses = layout.host().ask(() -> HostAddresses.of(layout.host()))) {
-            if (reuse.isPresent() && reuse.get().isFound()) {
-                return reuse.get().refusal();
+            StepState ofAddress = reuse.isPresent() ? reuse.get().state() : StepState.done();
+            if (!(ofAddress instanceof StepState.Done accepted)) {
+                return ofAddress;
             }
-            return judge(new HostIdentity(layout, addresses.get(), this::writer));
+            StepState state = judge(new HostIdentity(layout, addresses.get(), this::writer));
+            return state instanceof StepState.Done done ? StepState.done(done.found(), accepted.warnings()) : state;
         }
     }
 
@@ -142,9 +156,13 @@ public final class CheckHostIdentity implements CheckStep {
     /** The machine is asked twice, because the member may have started meanwhile. */
     private boolean runsElsewhere(Probe probe) throws InterruptedException {
         var member = new JoiningMember(layout.node());
-        return !runsHere()
-                && member.among(probe.responding()).filter(member::isWhere).isPresent()
-                && !runsHere();
+        if (runsHere()
+                || member.among(probe.responding()).filter(member::isWhere).isEmpty()) {
+            return false;
+        }
+        try (var _ = ReadScope.unremembered()) {
+            return !runsHere();
+        }
     }
 
     private boolean runsHere() throws InterruptedException {

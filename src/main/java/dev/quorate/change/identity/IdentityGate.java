@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +31,11 @@ public final class IdentityGate implements StepGate, PlanListener {
     private final OperationContext cluster;
     private final Set<NodeSpec> identified = ConcurrentHashMap.newKeySet();
 
-    public IdentityGate(OperationContext cluster) {
+    private final Set<String> unknown = ConcurrentHashMap.newKeySet();
+    private final Consumer<String> warnings;
+
+    public IdentityGate(OperationContext cluster, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.cluster = cluster;
     }
 
@@ -43,9 +48,16 @@ public final class IdentityGate implements StepGate, PlanListener {
 
     @Override
     public void before(Step step) throws InterruptedException {
-        Optional<NodeLayout> layout = DestructiveStep.affectedBy(step)
-                .filter(node -> node.runtime().site().hasSshHosts())
-                .flatMap(this::layoutOf);
+        Optional<Node> affected = DestructiveStep.affectedBy(step)
+                .filter(node -> node.runtime().site().hasSshHosts());
+        Optional<NodeLayout> layout = affected.flatMap(this::layoutOf);
+        if (affected.isPresent()
+                && layout.isEmpty()
+                && unknown.add(affected.get().name())) {
+            warnings.accept(
+                    affected.get().name()
+                            + ": not checked whether SSH leads to the right machine, because the member is not in the cluster file");
+        }
         if (layout.isEmpty() || identified.contains(layout.get().member())) {
             return;
         }
@@ -53,8 +65,12 @@ public final class IdentityGate implements StepGate, PlanListener {
         if (step.unwrapped() instanceof RemoveMember) {
             check = new IfReachable(new IfReachable.Reach(layout.get().host()), check);
         }
-        if (check.inspect() instanceof StepState.Blocked refusal) {
+        StepState state = check.inspect();
+        if (state instanceof StepState.Blocked refusal) {
             throw refusal.failure();
+        }
+        if (state instanceof StepState.Done done) {
+            done.warnings().forEach(warning -> warnings.accept(layout.get().name() + ": " + warning));
         }
         identified.add(layout.get().member());
     }
@@ -68,9 +84,8 @@ public final class IdentityGate implements StepGate, PlanListener {
                 .distinct()
                 .map(member -> cluster.layout(member, MemberSettings.State.NEW))
                 .toList();
-        List<String> peerUrls = new JoiningMember(node).peerUrls();
         return places.stream()
-                .filter(place -> HostIdentity.isAt(peerUrls, place.node()))
+                .filter(place -> HostIdentity.isAt(new JoiningMember(node).peerUrls(), place.node()))
                 .findFirst()
                 .or(() -> places.stream().findFirst());
     }

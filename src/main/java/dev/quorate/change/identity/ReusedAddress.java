@@ -2,7 +2,6 @@ package dev.quorate.change.identity;
 
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.RecordCopies;
@@ -12,15 +11,28 @@ import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognises a member's address that has been given to a member of another cluster. A cluster of one does not count: that is also what a
  * package or a wrong restore leaves on the right machine.
- *
- * @param record of our cluster; without it, nothing is concluded
- * @param others our other members
  */
-public record ReusedAddress(Node node, Optional<ClusterRecord> record, List<Node> others) {
+public final class ReusedAddress {
+
+    private final Node node;
+    private final Optional<ClusterRecord> record;
+    private final List<Node> others;
+    private @Nullable StepState found;
+
+    /**
+     * @param record of our cluster; without it, nothing is concluded
+     * @param others our other members
+     */
+    ReusedAddress(Node node, Optional<ClusterRecord> record, List<Node> others) {
+        this.node = node;
+        this.record = record;
+        this.others = others;
+    }
 
     /** Nothing is concluded about a host that the member is only about to get. The check for leftovers protects its data. */
     public static ReusedAddress of(OperationContext cluster, NodeLayout layout) {
@@ -40,18 +52,43 @@ public record ReusedAddress(Node node, Optional<ClusterRecord> record, List<Node
                         .toList()));
     }
 
-    /** The data is read only if the host lacks the record of our cluster. */
     public boolean isFound() throws InterruptedException {
-        try {
-            return record.isPresent()
-                    && RecordCopies.on(node)
-                            .filter(copy -> isOurs(copy.clusterId()))
-                            .isEmpty()
-                    && node.readData().filter(this::isShownBy).isPresent();
-        } catch (OperatorException e) {
-            Tolerated.failure("find out whose data the host of %s has".formatted(node.name()), e);
-            return false;
+        return state() instanceof StepState.Blocked;
+    }
+
+    /** Blocked if the address was reused; done with a warning if that is unknown. The steps of one plan share the answer. */
+    synchronized StepState state() throws InterruptedException {
+        if (found == null) {
+            found = inspect();
         }
+        return found;
+    }
+
+    /** The data is read only if the host lacks the record of our cluster. */
+    private StepState inspect() throws InterruptedException {
+        try {
+            if (record.isEmpty()
+                    || RecordCopies.on(node)
+                            .filter(copy -> isOurs(copy.clusterId()))
+                            .isPresent()) {
+                return StepState.done();
+            }
+            return node.readData().map(this::judge).orElse(StepState.done());
+        } catch (OperatorException e) {
+            return unchecked(e.failure().what());
+        }
+    }
+
+    private StepState judge(DataDirectory data) {
+        if (data.database().isEmpty() && !isOurs(data.clusterId())) {
+            return unchecked("the member list in its database cannot be read");
+        }
+        return isShownBy(data) ? refusal() : StepState.done();
+    }
+
+    private static StepState unchecked(String why) {
+        return StepState.done(
+                "not checked", List.of("not checked whether the data on this host belongs to another cluster: " + why));
     }
 
     boolean isShownBy(DataDirectory data) {
@@ -75,7 +112,7 @@ public record ReusedAddress(Node node, Optional<ClusterRecord> record, List<Node
                 .isPresent();
     }
 
-    StepState refusal() {
+    private StepState refusal() {
         return StepState.blocked(
                 "the machine at the address of %s has a member of another cluster in %s"
                         .formatted(node.name(), node.dataDirectory()),

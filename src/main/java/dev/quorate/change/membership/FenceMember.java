@@ -18,8 +18,8 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.node.UnitHook;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.Stage;
-import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.MemberSettings;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * Its data stays where it is. A host that cannot be inspected is only a warning, as it is usually gone for good, unless
  * clients can still connect to its member.
  */
-public final class FenceMember implements Step {
+public final class FenceMember implements GuardedStep {
     public static final String TITLE = "fence old member";
 
     private final ExcludedMember member;

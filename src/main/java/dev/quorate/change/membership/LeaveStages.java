@@ -66,9 +66,10 @@ public record LeaveStages(
      * @param operation is recorded as one that keeps the cluster file from being applied, because that still has the member on this host
      */
     public List<Stage> leavingTheHost(UnfinishedOperation operation) {
-        Reach reach = new Reach(leaving.host(), ReusedAddress.of(cluster, leaving)::isFound);
+        ReusedAddress reuse = ReusedAddress.of(cluster, leaving);
+        Reach reach = new Reach(leaving.host(), reuse::isFound);
         return Stage.sequence(
-                leave(reach),
+                leave(reach, reuse),
                 List.of(Stage.of(
                         new RecordOperation(cluster, UnfinishedOperations.afterLeaving(operation, cluster.name())))),
                 ifReachable(reach, removal(false).stages(this::stop, step -> new IfDataCanMove(leaving.node(), step)))
@@ -113,12 +114,16 @@ public record LeaveStages(
     }
 
     private List<Stage> leave(Reach reach) {
+        return leave(reach, ReusedAddress.of(cluster, leaving));
+    }
+
+    private List<Stage> leave(Reach reach, ReusedAddress reuse) {
         RunningCluster staying = cluster.etcd(others);
         JoiningMember member = new JoiningMember(leaving.node());
         SaveSnapshot snapshot =
                 SaveSnapshot.before("removing-" + member.name(), cluster, others, snapshots, removalOf(member));
         return Stage.sequence(
-                ifReachable(reach, List.of(CheckHostIdentity.of(cluster, List.of(leaving)))),
+                ifReachable(reach, List.of(CheckHostIdentity.of(cluster, leaving, reuse))),
                 List.of(
                         Stage.of(leaving.runtime()
                                 .definitions()

@@ -1,15 +1,15 @@
 package dev.quorate.change.recovery;
 
-import java.util.List;
-import dev.quorate.cluster.node.UnitHook;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.change.step.member.DeletedDatabases;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.node.UnitHook;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -102,7 +102,7 @@ final class RecoveryOutage {
         @Override
         public void apply() throws InterruptedException {
             node.host().survey(List.of(node::status, () -> UnitHook.refusalOfErasure(node)));
-wasRunning = node.state() == ServiceStatus.State.RUNNING;
+            wasRunning = node.state() == ServiceStatus.State.RUNNING;
             stop.apply();
         }
 

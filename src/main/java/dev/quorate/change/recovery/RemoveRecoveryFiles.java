@@ -1,6 +1,6 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 
@@ -9,7 +9,7 @@ import dev.quorate.kernel.plan.StepState;
  *
  * @param ended whether the recovery is known to be complete or is given up, so that nothing that is left is needed
  */
-record RemoveRecoveryFiles(StagedData data, boolean ended) implements Step {
+record RemoveRecoveryFiles(StagedData data, boolean ended) implements GuardedStep {
 
     @Override
     public StepLabel label() {

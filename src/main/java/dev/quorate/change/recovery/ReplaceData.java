@@ -37,10 +37,10 @@ final class ReplaceData implements DestructiveStep {
     @Override
     public StepState inspect() throws InterruptedException {
         if (applied) {
-parked = data.parked();
-} else {
-data.survey();
-}
+            parked = data.parked();
+        } else {
+            data.survey();
+        }
         return switch (data.progress()) {
             case REPLACED -> StepState.done("has its new data");
             case NOTHING -> new StepState.UnknownUntil(RestoreData.TITLE, "", data.changes());

@@ -5,7 +5,7 @@ import dev.quorate.change.step.member.DeletedDatabases;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.data.OpenFiles;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param installed the member with the directories that its host has for it now
  */
-record StopOldMember(StagedData data, Node installed, DeletedDatabases deleted) implements Step {
+record StopOldMember(StagedData data, Node installed, DeletedDatabases deleted) implements GuardedStep {
 
     @Override
     public StepLabel label() {

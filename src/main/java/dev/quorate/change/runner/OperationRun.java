@@ -205,7 +205,7 @@ final class OperationRun implements AutoCloseable {
         RefusalGate clients = RefusalGate.of(operation, context, listener);
         OperationRecorder recorder = new OperationRecorder(operation, context, listener::warned);
         operation.clientChanges(context).forEach(change -> change.begin(context.clusterDirectory()));
-        var identity = new IdentityGate(context);
+        var identity = new IdentityGate(context, listener::warned);
         // The gates that can refuse a step come first, so that nothing is recorded for a step that does not run.
         StepGate gates = held.locking()
                 .then(identity)

@@ -19,8 +19,8 @@ public final class Deferred implements ForwardingStep {
         Optional<? extends Step> make() throws InterruptedException;
     }
 
-    /** Stands for the step until it can be built. */
-    private record Placeholder(StepLabel label, String earlier, List<String> foreseen) implements Step {
+    /** Stands for the step until it can be built. That step may turn out to be a guarded one. */
+    private record Placeholder(StepLabel label, String earlier, List<String> foreseen) implements GuardedStep {
 
         @Override
         public StepState inspect() {

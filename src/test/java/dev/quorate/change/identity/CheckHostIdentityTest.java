@@ -1,23 +1,53 @@
 package dev.quorate.change.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.reading.ReadScope;
+import dev.quorate.base.time.Polling;
+import dev.quorate.base.time.WorkingClock;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.step.member.PurgeData;
+import dev.quorate.change.step.member.RemoveMember;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.identity.ClusterRecord;
+import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.kernel.plan.Plan;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanQuestions;
+import dev.quorate.kernel.plan.PlanRunner;
+import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings;
 import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.GuardTrial;
 import dev.quorate.testing.TestData;
+import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -139,6 +169,82 @@ class CheckHostIdentityTest {
                         TestData.of(9, 5, List.of(stranger, ETCD2)),
                         TestData.of(9, 5, List.of(ETCD2))))
                 .noneMatch(reuse::isShownBy);
+    }
+
+    @Test
+    void readsTheDataOnceAndSaysSoIfItCannot() throws InterruptedException {
+        var trial = new GuardTrial();
+        var readings = new AtomicInteger();
+        trial.withData(() -> {
+            throw OperatorException.of(ExitCode.IO, "reading " + readings.incrementAndGet() + " failed");
+        });
+        host.answering(HostAddresses.SCRIPT.reads().line(), "192.0.2.2");
+        var record = new ClusterRecord(7, "token", Instant.EPOCH, Instant.EPOCH, 1, Map.of(), List.of(), List.of());
+        var reuse = new ReusedAddress(trial.node(), Optional.of(record), List.of());
+
+        assertThat(reuse.isFound()).isFalse();
+        assertThat(new CheckHostIdentity(layout(FILE), Optional.empty(), Optional.of(reuse)).inspect())
+                .isEqualTo(
+                        StepState.done(
+                                "has the member's address",
+                                List.of(
+                                        "not checked whether the data on this host belongs to another cluster: reading 1 failed")));
+    }
+
+    @Test
+    void theGateSaysOnceThatItCannotIdentifyAnUnlistedMember(@TempDir Path home) throws InterruptedException {
+        List<String> warnings = new ArrayList<>();
+        var gate = new IdentityGate(context(home, FILE.replace("etcd1", "other"), host), warnings::add);
+        var purge = new PurgeData(TestNode.adopted(host));
+
+        gate.before(purge);
+        gate.before(purge);
+
+        assertThat(warnings).singleElement().asString().startsWith("etcd1: not checked");
+    }
+
+    @Test
+    void aMemberIsNotRemovedIfItsHostHasBecomeAnotherMachineSinceThePreview(@TempDir Path home) {
+        var trial = new GuardTrial();
+        OperationContext context = context(home, FILE, trial.host());
+        NodeLayout leaving = context.all().getLast();
+        var members = new FakeCluster("http://e1")
+                .member(1, "etcd1", "http://e1")
+                .answering("http://e1", 1, 1, 9)
+                .startedLearner(2, "etcd2", "http://192.0.2.2:2380");
+        var cluster = new RunningCluster(
+                "prod",
+                _ -> members,
+                context.settings(context.all()),
+                new Polling(_ -> {}, Duration.ZERO, Duration.ZERO));
+        Plan removal = Plan.ofCommand(
+                "remove", List.of(Stage.of(new RemoveMember(new JoiningMember(leaving.node()), cluster))));
+        var runner = new PlanRunner(Clock.systemUTC(), ParallelWork.HOSTS);
+        trial.machine()
+                .answering("true", "")
+                .answering(HostAddresses.SCRIPT.reads().line(), "192.0.2.2");
+
+        try (var _ = ReadScope.open()) {
+            runner.preview(
+                            Plan.ofCommand("remove", List.of(CheckHostIdentity.of(context, List.of(leaving)))),
+                            PlanListener.NONE)
+                    .requireClear();
+            trial.machine().answering(HostAddresses.SCRIPT.reads().line(), "192.0.2.1");
+
+            assertThatThrownBy(() -> runner.run(
+                            removal, PlanListener.NONE, PlanQuestions.NONE, new IdentityGate(context, _ -> {})))
+                    .hasMessageContaining("has the address of etcd1");
+        }
+        assertThat(members.changes()).isEmpty();
+    }
+
+    private static OperationContext context(Path home, String file, Host host) {
+        var directory = new ClusterDirectory(home.resolve("prod"));
+        ClusterFile.write(directory.file(), file, true);
+        KnownCluster cluster = KnownCluster.of(ClusterFile.read(directory.file()), directory);
+        List<NodeLayout> all = cluster.layouts(_ -> host);
+        var tools = new OperationTools(host, null, null, new WorkingClock(Clock.systemUTC()), null);
+        return new OperationContext(cluster, all, all, _ -> host, tools, _ -> Optional.empty(), "");
     }
 
     private NodeLayout layout(String file) {

@@ -24,6 +24,7 @@ import dev.quorate.format.datadir.MemberLog;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.GuardTrial;
 import dev.quorate.testing.TestNode;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -43,6 +44,22 @@ class FenceMemberTest {
     private final FakeCluster port = new FakeCluster(URL);
     private EtcdClientFactory clients = _ -> port;
     private Failure ofHost = Failure.of(ExitCode.BAD_CONNECTION, "login refused");
+
+    @Test
+    void oldDataThatHasAppearedSinceThePreviewIsFenced() {
+        var trial = new GuardTrial();
+        trial.startMember();
+        var member = new ExcludedMember("c", "10.0.0.3", URL, OLD_CLUSTER, 3);
+        var record = new ClusterRecord(
+                0xc2, "token", Instant.EPOCH, Instant.EPOCH, 9, Map.of(1L, "a"), List.of(OLD_CLUSTER), List.of(member));
+
+        StepState found = trial.after(
+                FenceMember.class,
+                () -> new FenceMember(member, trial.node(), () -> null, () -> Optional.of(record)),
+                () -> trial.withData(() -> dataOf(OLD_CLUSTER)));
+
+        assertThat(found).isInstanceOf(StepState.Needed.class);
+    }
 
     @Test
     void aVolumeThatAPreviewSparesIsLeftToTheRealRun() {

@@ -39,7 +39,7 @@ final class Channels implements AutoCloseable {
     private final Map<Endpoint, EndpointChannel> channels;
     private final Set<Endpoint> withoutStreams = ConcurrentHashMap.newKeySet();
     private final SilentEndpoints silent = new SilentEndpoints();
-private final Set<Endpoint> suspects = ConcurrentHashMap.newKeySet();
+    private final Set<Endpoint> suspects = ConcurrentHashMap.newKeySet();
 
     /** Checking endpoints takes longer than the rest of a call. */
     private final Map<List<Endpoint>, List<Endpoint>> usableOf = new ConcurrentHashMap<>();
@@ -89,7 +89,7 @@ private final Set<Endpoint> suspects = ConcurrentHashMap.newKeySet();
         EndpointChannel first = candidates.getFirst();
         ReadyChannel ready = first.ready() ? first.current() : onAnyRoute(usable, candidates);
         fallback.connected(ready.endpoint());
-silent.responded(ready.endpoint());
+        silent.responded(ready.endpoint());
         return ready;
     }
 
@@ -120,11 +120,11 @@ silent.responded(ready.endpoint());
     private ReadyChannel onPresentRoute(List<Endpoint> endpoints, List<EndpointChannel> candidates)
             throws InterruptedException {
         fallback.logIn(endpoints);
-Endpoint only = endpoints.getFirst();
-Optional<EndpointProblem> known = silent.problemOf(only);
-if (known.isPresent() && endpoints.size() == 1 && tunnels.to(only).isEmpty()) {
-throw diagnosis().failure(Map.of(only, known.get()));
-}
+        Endpoint only = endpoints.getFirst();
+        Optional<EndpointProblem> known = silent.problemOf(only);
+        if (known.isPresent() && endpoints.size() == 1 && tunnels.to(only).isEmpty()) {
+            throw diagnosis().failure(Map.of(only, known.get()));
+        }
         long begun = System.nanoTime();
         try {
             Optional<ReadyChannel> winner = race(candidates);
@@ -185,7 +185,7 @@ throw diagnosis().failure(Map.of(only, known.get()));
     private ReadyChannel probeAgain(List<Endpoint> endpoints, List<EndpointChannel> candidates)
             throws InterruptedException {
         Map<Endpoint, EndpointProblem> findings = diagnosis().probe(endpoints);
-findings.forEach(silent::found);
+        findings.forEach(silent::found);
         Optional<ReadyChannel> late = candidates.stream()
                 .filter(EndpointChannel::ready)
                 .map(EndpointChannel::current)

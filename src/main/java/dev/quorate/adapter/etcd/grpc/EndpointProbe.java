@@ -112,7 +112,8 @@ final class EndpointProbe {
         return new EndpointProblem(
                 cause,
                 "check that the host is up, the address is correct, and no route or firewall blocks the"
-                        + " connection", EndpointProblem.Kind.UNREACHABLE);
+                        + " connection",
+                EndpointProblem.Kind.UNREACHABLE);
     }
 
     private EndpointProblem probeSecure(Socket socket, int attempts) throws IOException {

@@ -13,8 +13,8 @@ record EndpointProblem(String cause, Hint hint, Kind kind) {
     enum Kind {
         /** Lasts until somebody fixes it. */
         FAULT,
-/** The host neither accepts nor refuses connections. */
-UNREACHABLE,
+        /** The host neither accepts nor refuses connections. */
+        UNREACHABLE,
         /** A fault of a certificate or of the TLS settings. */
         TLS,
         /** The endpoint accepts connections but does not answer: it hangs or is overloaded. */

@@ -13,7 +13,7 @@ import dev.quorate.cluster.container.TemporaryContainer;
 import dev.quorate.cluster.log.LogReason;
 import dev.quorate.cluster.node.FirstStart;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Gives a container that was added to the cluster its first data. See {@link TemporaryContainer}. */
-record JoinInTemporaryContainer(Node node) implements Step {
+record JoinInTemporaryContainer(Node node) implements GuardedStep {
 
     private static final Duration LIMIT = Duration.ofMinutes(30);
 

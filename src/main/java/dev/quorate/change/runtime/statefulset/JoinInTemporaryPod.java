@@ -11,7 +11,7 @@ import dev.quorate.cluster.node.FirstStart;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.statefulset.MemberPod;
 import dev.quorate.cluster.statefulset.StatefulSetDefinition;
-import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.NodeSettings;
@@ -26,7 +26,7 @@ import java.util.Optional;
  * Gives a member that was added to the cluster its first data. The template may say that the cluster is new, and an image may have a
  * script that changes the membership, so plain etcd runs once in the place of the stopped pod.
  */
-record JoinInTemporaryPod(Node node) implements Step {
+record JoinInTemporaryPod(Node node) implements GuardedStep {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(2);

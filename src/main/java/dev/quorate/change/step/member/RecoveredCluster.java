@@ -20,8 +20,8 @@ import java.util.List;
  */
 record RecoveredCluster(EndpointStatus status, List<Member> list) {
 
-    /** The clusters that have a leader at {@code endpoints}, but no member with the name of {@code node}. */
-    static List<RecoveredCluster> without(Node node, EtcdClient client, List<Endpoint> endpoints, Duration deadline)
+    /** One for each of {@code endpoints} that answers. */
+    static List<RecoveredCluster> at(EtcdClient client, List<Endpoint> endpoints, Duration deadline)
             throws InterruptedException {
         return EndpointQuery.values(
                         endpoints,
@@ -31,9 +31,15 @@ record RecoveredCluster(EndpointStatus status, List<Member> list) {
                                 client.at(endpoint).membership().list(false).members()))
                 .values()
                 .stream()
-                .filter(found -> found.status.leader() != 0
-                        && found.list.stream().noneMatch(member -> node.isCalled(member.name())))
                 .toList();
+    }
+
+    boolean hasLeader() {
+        return status.leader() != 0;
+    }
+
+    boolean servesWithout(Node node) {
+        return hasLeader() && list.stream().noneMatch(member -> node.isCalled(member.name()));
     }
 
     /** A restore raises the revision. A recovery in place keeps the IDs, and continues the log in a later term. */

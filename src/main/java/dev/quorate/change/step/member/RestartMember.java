@@ -15,6 +15,7 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RestartCause;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  * quorum without it, which is checked right before the restart, and the leadership is moved away first. The step ends when
  * the member has caught up. The leader is restarted last, so that the leadership moves only once, to a member that keeps it.
  */
-public final class RestartMember extends InformedStep<StepState> implements ReturningStep {
+public final class RestartMember extends InformedStep<StepState> implements ReturningStep, GuardedStep {
 
     public static final String TITLE = "restart member";
 

@@ -7,7 +7,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RestartCause;
 import dev.quorate.cluster.node.RunningCluster;
-import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.List;
  * Restarts a member that runs but does not answer, after its files were corrected. No quorum is waited for: there may be none
  * until several such members have been restarted.
  */
-public final class RestartUnresponsiveMember implements Step {
+public final class RestartUnresponsiveMember implements GuardedStep {
     private final Node node;
     private final RunningCluster member;
     private final RestartCause cause;

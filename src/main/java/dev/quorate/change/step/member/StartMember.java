@@ -19,6 +19,7 @@ import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.node.UnitHook;
 import dev.quorate.cluster.start.StartRequirements;
+import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  * Starts a member, or resumes it if it was paused. The members of a new cluster are started together, because none is ready
  * before a majority runs.
  */
-public final class StartMember extends InformedStep<StartMember.Found> implements ReturningStep {
+public final class StartMember extends InformedStep<StartMember.Found> implements ReturningStep, GuardedStep {
 
     static final String TITLE = "start member";
 
@@ -41,6 +42,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
     private final StartPrecautions precautions;
     private boolean started;
     private Optional<String> unchecked = Optional.empty();
+    private volatile Optional<String> notCompared = Optional.empty();
     private Optional<String> notLasting = Optional.empty();
 
     /** The state of the service, whether it will start by itself, why it must not be started, and what protects its data if no other member has it. */
@@ -156,7 +158,9 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         if (byHost.isPresent()) {
             return byHost;
         }
-        var data = new StoppedData(node, cluster.get(), RunningCluster.PROBE_TIMEOUT);
+        notCompared = Optional.empty();
+        var data = new StoppedData(
+                node, cluster.get(), RunningCluster.PROBE_TIMEOUT, why -> notCompared = Optional.of(why));
         Optional<StepState.Blocked> byCluster = data.refusal();
         return byCluster.isPresent() ? byCluster : OnDemandHost.unlessSpared(() -> data.refusalAmong(peers));
     }
@@ -227,9 +231,13 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         return switch (found.state()) {
             case RUNNING -> StepState.done("running");
             case PAUSED -> StepState.needed("its process is paused, and will be resumed");
-            case STOPPED -> found.onlyCopy().needed(found.pending() ? "about to start" : "stopped");
-            case DEAD -> found.onlyCopy().needed(found.pending() ? "exited, and about to be restarted" : "not running");
+            case STOPPED -> needed(found, found.pending() ? "about to start" : "stopped");
+            case DEAD -> needed(found, found.pending() ? "exited, and about to be restarted" : "not running");
         };
+    }
+
+    private StepState needed(Found found, String why) {
+        return found.onlyCopy().needed(why + notCompared.map("; "::concat).orElse(""));
     }
 
     @Override
@@ -260,7 +268,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
 
     @Override
     public List<String> notes() {
-        return Stream.of(unchecked.stream(), notLasting.stream(), precautions.notes().stream())
+        return Stream.of(unchecked.stream(), notCompared.stream(), notLasting.stream(), precautions.notes().stream())
                 .flatMap(each -> each)
                 .toList();
     }

@@ -9,7 +9,7 @@ import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.node.UnitHook;
-import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * Stops a member. If it is the leader, etcd itself moves the leadership to another member before it ends. Each way to make
  * this step says what becomes of the quorum.
  */
-public final class StopMember implements Step {
+public final class StopMember implements GuardedStep {
 
     public static final String TITLE = "stop member";
 

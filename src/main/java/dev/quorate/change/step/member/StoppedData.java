@@ -22,14 +22,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Compares the data of a stopped member with its running cluster. If it has a higher revision, the others have lost their data and
  * started empty, and their leader could overwrite the only copy.
  *
  * @param deadline for the members to answer
+ * @param unchecked is told of a comparison that could not be made, which does not keep the member down
  */
-record StoppedData(Node node, RunningCluster cluster, Duration deadline) {
+record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consumer<String> unchecked) {
     private static final Duration TO_ACCEPT = Duration.ofSeconds(2);
 
     /** Empty if the member may start. */
@@ -87,11 +89,25 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline) {
 
     private boolean isLeftBehind(EtcdClient client, List<Endpoint> listening) throws InterruptedException {
         Duration brief = Collections.min(List.of(deadline, TO_ACCEPT)).plus(client.distanceAllowance());
-        List<RecoveredCluster> others = RecoveredCluster.without(node, client, listening, brief);
-        return !others.isEmpty()
-                && readable(node)
-                        .filter(data -> others.stream().anyMatch(other -> other.hasReplaced(data)))
-                        .isPresent();
+        List<RecoveredCluster> answers = RecoveredCluster.at(client, listening, brief);
+        if (answers.size() < listening.size() && answers.stream().noneMatch(RecoveredCluster::hasLeader)) {
+            notChecked("a running member did not report its state");
+        }
+        List<RecoveredCluster> others =
+                answers.stream().filter(other -> other.servesWithout(node)).toList();
+        try {
+            return !others.isEmpty()
+                    && node.readData()
+                            .filter(data -> others.stream().anyMatch(other -> other.hasReplaced(data)))
+                            .isPresent();
+        } catch (OperatorException e) {
+            notChecked(e.failure().what());
+            return false;
+        }
+    }
+
+    private void notChecked(String why) {
+        unchecked.accept("not checked whether the cluster was recovered without %s: %s".formatted(node.name(), why));
     }
 
     private StepState.Blocked leftBehind() {

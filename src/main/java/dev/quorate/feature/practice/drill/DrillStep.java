@@ -1,6 +1,7 @@
 package dev.quorate.feature.practice.drill;
 
 import dev.quorate.base.time.Polling;
+import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -11,7 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * @param change what the plan shows
  */
-record DrillStep(String title, String target, String change, Polling.Condition needed, Action action) implements Step {
+record DrillStep(String title, String target, String change, Polling.Condition needed, Action action)
+        implements GuardedStep {
 
     @Override
     public StepLabel label() {

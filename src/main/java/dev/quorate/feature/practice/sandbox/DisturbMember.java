@@ -4,12 +4,12 @@ import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.Services;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 
 /** Simulates the failure of a member, for practice. */
-record DisturbMember(Node node, Disturbance disturbance) implements Step {
+record DisturbMember(Node node, Disturbance disturbance) implements GuardedStep {
 
     /** What happens to the member. */
     enum Disturbance {

@@ -134,12 +134,12 @@ class MemberGuardsTest {
     @Test
     void doesNotStartAMemberWhileAMajorityRunsThatCannotBeComparedWithIt() throws Exception {
         FakeCluster slow = new FakeCluster("http://e1", "http://e2", "http://e3").frozen("http://e2");
-        assertThat(new StoppedData(node, LivingMembers.living(slow), Duration.ofMillis(100)).refusal())
+        assertThat(new StoppedData(node, LivingMembers.living(slow), Duration.ofMillis(100), _ -> {}).refusal())
                 .isEmpty();
 
         slow.frozen("http://e3");
 
-        assertThat(new StoppedData(node, LivingMembers.living(slow), Duration.ofMillis(100)).refusal())
+        assertThat(new StoppedData(node, LivingMembers.living(slow), Duration.ofMillis(100), _ -> {}).refusal())
                 .get()
                 .extracting(StepState.Blocked::reason)
                 .asString()

@@ -8,6 +8,8 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
@@ -18,10 +20,12 @@ import dev.quorate.model.spec.MemberSettings;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.GuardTrial;
 import dev.quorate.testing.TestData;
 import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,35 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StartMemberTest {
+
+    @Test
+    void saysSoIfUnreadableDataCouldNotBeComparedWithARecoveredCluster() throws Exception {
+        var trial = new GuardTrial();
+        trial.withData(() -> {
+            throw OperatorException.of(ExitCode.IO, "cannot read the log");
+        });
+        var recovered =
+                new FakeCluster("http://e1").member(1, "survivor", "http://e1").answering("http://e1", 1, 1, 9);
+        var step = new StartMember(
+                trial.node(),
+                LivingMembers.living(recovered).at(LivingMembers.three().endpoints()));
+        String note = "not checked whether the cluster was recovered without etcd1: cannot read the log";
+
+        assertThat(step.inspect()).isEqualTo(StepState.needed("stopped; " + note));
+        assertThat(step.notes()).containsExactly(note);
+    }
+
+    @Test
+    void saysSoIfARunningMemberDoesNotTellWhetherItWasRecovered() throws Exception {
+        var slow = new FakeCluster("http://e1", "http://e2", "http://e3").frozen("http://e2");
+        List<String> notes = new ArrayList<>();
+
+        var data = new StoppedData(
+                new GuardTrial().node(), LivingMembers.living(slow), Duration.ofMillis(100), notes::add);
+
+        assertThat(data.refusal()).isEmpty();
+        assertThat(notes).singleElement().asString().contains("not checked", "did not report its state");
+    }
 
     @Test
     void aUnitBetweenTwoStartsIsNotJustCalledNotRunning() throws Exception {
@@ -79,7 +112,8 @@ class StartMemberTest {
         Node node = TestNode.on(new FakeHost("etcd1"), Path.of("/var/lib/etcd"));
         var data = TestData.of(7, 50, List.of(new Member(2, "etcd1", List.of(), List.of(), false)));
 
-        assertThat(RecoveredCluster.without(node, client, client.endpoints(), Duration.ofSeconds(30)))
+        assertThat(RecoveredCluster.at(client, client.endpoints(), Duration.ofSeconds(30)))
+                .filteredOn(found -> found.servesWithout(node))
                 .map(found -> found.hasReplaced(data))
                 .containsExactly(recovered);
     }
