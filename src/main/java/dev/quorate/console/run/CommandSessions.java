@@ -1,6 +1,7 @@
 package dev.quorate.console.run;
 
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
@@ -71,7 +72,8 @@ public record CommandSessions(Sessions sessions, SessionResolver resolver, Membe
         }
         try {
             return resolver.selectionHint(session)
-                    .map(hint -> failure.withHint(_ -> Hint.fix(hint)))
+                    .map(hint ->
+                            failure.describedAs(new Failure(failure.failure().what(), hint, ExitCode.BAD_CONNECTION)))
                     .orElse(failure);
         } catch (OperatorException e) {
             Tolerated.failure("list the contexts", e);

@@ -128,7 +128,11 @@ final class GeneratedSession {
     private void compaction() throws InterruptedException {
         String revision = put(key());
         put("/shared");
-        type(oneOf(List.of("compaction " + revision, "compact --physical " + revision, "compaction --keep 2")));
+        String shown =
+                type(oneOf(List.of("compaction " + revision, "compact --physical " + revision, "compaction --keep 2")));
+        if (shown.contains("for good")) {
+            type("yes");
+        }
     }
 
     private void revert() throws InterruptedException {

@@ -6,7 +6,6 @@ import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
-import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.Connections;
 import java.util.List;
 
@@ -42,11 +41,7 @@ public record AccessCommands(Connections connections) implements CommandGroup {
         if (decision.idle()) {
             invocation.note(NOT_ENFORCED);
         }
-        var view = new AccessDecisionView(decision);
-        if (invocation.format() == OutputFormat.AUTO) {
-            decision.requireAllowed(view.why());
-        }
-        invocation.print(view);
-        decision.requireAllowed("");
+        invocation.print(new AccessDecisionView(decision));
+        invocation.conclude(decision::requireAllowed);
     }
 }

@@ -67,17 +67,14 @@ record AccessDecision(
         }
     }
 
-    /**
-     * @param why ends the message if that is the only answer, as at a terminal
-     * @throws OperatorException if it is refused, so that scripts can use the exit status
-     */
-    void requireAllowed(String why) {
+    /** @throws OperatorException if it is refused, so that scripts can use the exit status */
+    void requireAllowed() {
         if (allowed) {
             return;
         }
         String role = roles.isEmpty() ? "ROLE" : roles.getFirst();
         String hint = "to allow the access, run: role grant-permission " + role + " "
                 + query.right().verb() + " KEY";
-        throw OperatorException.of(ExitCode.ERROR, query.user() + " is not allowed to " + query.deed() + why, hint);
+        throw OperatorException.of(ExitCode.ERROR, query.user() + " is not allowed to " + query.deed(), hint);
     }
 }

@@ -51,7 +51,7 @@ record AccessDecisionView(AccessDecision decision) implements View {
         return decision.grounds().stream().map(GrantingPermission::text).collect(Collectors.joining("; "));
     }
 
-    String why() {
+    private String why() {
         if (decision.allowed()) {
             return ", granted by " + grounds();
         }

@@ -38,6 +38,12 @@ public record ClusterStatus(SharedServices shared, BiFunction<String, Long, Know
         return shared.sessions().under(shared.clusterContexts().logins().standingWithUser(), this::probe);
     }
 
+    /** Whether only the default endpoint was tried in vain. The console then says how to select a cluster. */
+    boolean isOfNoCluster(StatusReport report) {
+        return report instanceof UnreachableReport
+                && shared.resolver().selectionHint(shared.sessions().current()).isPresent();
+    }
+
     /** A warning about the connection, if there is one. */
     Optional<String> warning() {
         return shared.sessions().current().warning();

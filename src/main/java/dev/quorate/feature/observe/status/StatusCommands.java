@@ -36,6 +36,9 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
     private void show(Invocation invocation) throws InterruptedException {
         Instant asked = records.clock().instant();
         StatusReport report = status.probe();
+        if (invocation.showsReport() && status.isOfNoCluster(report)) {
+            report.requireWorking();
+        }
         report.print(invocation, warnings(report, asked));
         if (report.diagnosis().outage() == Outage.NONE) {
             report.requireWorking();
