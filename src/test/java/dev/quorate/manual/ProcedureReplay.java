@@ -89,9 +89,9 @@ public final class ProcedureReplay {
     /** Runs the command that {@code recover} has just recommended, instead of the next one of the page, which must match it. */
     public void followAdvice() throws IOException, InterruptedException {
         String diagnosis = played.getLast().output();
-        assertThat(diagnosis).contains("\ndo: ");
+        assertThat(diagnosis).contains("\nNext: ");
         play("quorate "
-                + ManualPage.found("(?m)^do: (.*)$", diagnosis).findFirst().orElseThrow());
+                + ManualPage.found("(?m)^Next: (.*)$", diagnosis).findFirst().orElseThrow());
     }
 
     public void runRestAndCompare() throws IOException, InterruptedException {

@@ -65,7 +65,7 @@ class SandboxProceduresE2E {
             for (String command : inConsole.subList(0, inConsole.size() - 1)) {
                 String output = typeAndConfirm(console, command);
                 if (command.startsWith("recover ")) {
-                    assertThat(output).contains("do: cluster up");
+                    assertThat(output).contains("Next: cluster up");
                 } else {
                     assertThat(output).as(command).doesNotContain("Error: ");
                 }

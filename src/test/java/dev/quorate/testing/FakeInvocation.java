@@ -69,6 +69,11 @@ public final class FakeInvocation implements Invocation {
     }
 
     @Override
+    public boolean showsReport() {
+        return brief && format() == OutputFormat.AUTO;
+    }
+
+    @Override
     public boolean brief() {
         return brief;
     }

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.cluster.advice.Advice;
+import dev.quorate.cluster.advice.Automation;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.result.Cause;
@@ -47,10 +48,30 @@ record CauseLines(Assessment assessment) {
 
     /** The lines that precede the advice. */
     List<String> first() {
-        return Cause.merged(Stream.of(Rank.values())
-                .filter(rank -> rank != Rank.BACKGROUND)
-                .flatMap(this::causes)
+        return Cause.merged(foreground().toList());
+    }
+
+    /** The same without the log entries that explain nothing, if a command is all that the repair needs. */
+    List<String> essential() {
+        List<Advice> steps = assessment.diagnosis().steps();
+        boolean understood = !steps.isEmpty()
+                && steps.stream().allMatch(step -> Automation.of(step).runs());
+        return Cause.merged(foreground()
+                .filter(cause -> !understood || !isHarmlessEntry(cause))
                 .toList());
+    }
+
+    private boolean isHarmlessEntry(Cause cause) {
+        return cause.kind() == Kind.LOG_ENTRY
+                && !assessment.mainCauses().contains(cause)
+                && absent().anyMatch(member -> member.name().equals(cause.member())
+                        && Set.of(MemberCondition.STOPPED, MemberCondition.EMPTY)
+                                .contains(assessment.conditionOf(member))
+                        && member.lastError().isEmpty());
+    }
+
+    private Stream<Cause> foreground() {
+        return Stream.of(Rank.values()).filter(rank -> rank != Rank.BACKGROUND).flatMap(this::causes);
     }
 
     /** The lines that the advice does not depend on. */

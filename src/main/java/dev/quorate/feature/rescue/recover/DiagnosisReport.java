@@ -8,10 +8,8 @@ import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.kernel.output.Caption;
 import dev.quorate.kernel.output.Report;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The parts of a diagnosis as a person reads them. */
 record DiagnosisReport(Assessment assessment) {
@@ -28,24 +26,21 @@ record DiagnosisReport(Assessment assessment) {
     Report facts() {
         var view = new AssessmentView(assessment);
         var causes = new CauseLines(assessment);
-        List<String> facts = new ArrayList<>(causes.first());
-        if (assessment.isEmpty()) {
-            facts.add(Assessment.EMPTY);
-        }
-        Report report = indented(facts.stream());
-        return report.summary(
-                        brief -> brief.append(indented(Stream.of(remainingData(view), causes.unchecked(), gaps(view))
-                                .flatMap(List::stream))))
-                .details(full -> full.gap()
+        List<String> empty = assessment.isEmpty() ? List.of(Assessment.EMPTY) : List.of();
+        return Report.empty()
+                .summary(brief -> brief.append(indented(
+                        List.of(causes.essential(), empty, remainingData(view), causes.unchecked(), gaps(view)))))
+                .details(full -> full.append(indented(List.of(causes.first(), empty)))
+                        .gap()
                         .table(view.table()
                                 .withCells("condition", text -> text.replaceFirst("^serves", "serving"))
                                 .withCaption(Caption.NONE))
                         .fact(String.join("\n", view.details())));
     }
 
-    private static Report indented(Stream<String> lines) {
+    private static Report indented(List<List<String>> groups) {
         Report report = Report.empty();
-        lines.flatMap(String::lines).forEach(line -> report.fact("  " + line));
+        groups.stream().flatMap(List::stream).flatMap(String::lines).forEach(line -> report.fact("  " + line));
         return report;
     }
 

@@ -40,6 +40,9 @@ final class RepairLoop {
     /** Far more than any repair needs. It ends a run whose advice has other arguments each time. */
     private static final int MAX_STEPS = 30;
 
+    /** These run {@code host exec}. */
+    private static final Set<Action> ASK_BY_THEMSELVES = Set.of(Action.REPAIR_OWNER, Action.DELAY_START);
+
     private final Invocation invocation;
     private final InnerCommands commands;
     private final RepairTarget target;
@@ -94,7 +97,7 @@ final class RepairLoop {
     }
 
     private RepairEnd repair() throws Exception {
-        for (int steps = 0; !latest.diagnosis().healthy(); steps++) {
+        for (int steps = 0; !latest.diagnosis().healthy() || offer().isPresent(); steps++) {
             Optional<RepairEnd> end = steps < MAX_STEPS ? advance() : Optional.of(RepairEnd.NO_PROGRESS);
             if (end.isPresent()) {
                 return failure.map(last -> last.stoppedByOperator() ? RepairEnd.DECLINED : RepairEnd.FAILED)
@@ -107,7 +110,32 @@ final class RepairLoop {
 
     /** Takes one step. Returns empty if there is a new diagnosis to go on with. */
     private Optional<RepairEnd> advance() throws Exception {
+        Optional<Advice> offer = offer();
+        return offer.isPresent() ? takeOffer(offer.get()) : followAdvice();
+    }
 
+    /** The next precaution for a cluster that is healthy. Only a person is offered one, and only once. */
+    private Optional<Advice> offer() {
+        if (!invocation.interactive() || invocation.dryRun() || failure.isPresent()) {
+            return Optional.empty();
+        }
+        return latest.diagnosis().offers().stream()
+                .filter(step -> Automation.of(step).runs() && !wasTried(step))
+                .findFirst();
+    }
+
+    /** A no is not a failure. It may have come halfway through the plan, so the cluster is checked again. */
+    private Optional<RepairEnd> takeOffer(Advice step) throws Exception {
+        Optional<RepairEnd> end = take(step);
+        if (end.isEmpty() || failure.filter(last -> !last.declined()).isPresent()) {
+            return end;
+        }
+        tried.add(step);
+        failure = Optional.empty();
+        return diagnose();
+    }
+
+    private Optional<RepairEnd> followAdvice() throws Exception {
         var next = new NextStep(latest.diagnosis().options());
         if (next.choose(_ -> true).filter(first -> wasTried(first.step())).isPresent()) {
             return Optional.of(RepairEnd.NO_PROGRESS);
@@ -219,7 +247,9 @@ final class RepairLoop {
     private Optional<RepairEnd> change(Advice step) throws Exception {
         String before = FailedRepair.fingerprint(latest.evidence());
         attempt(step, () -> {
-            if (!hasPlan(step)) {
+            if (invocation.interactive() && ASK_BY_THEMSELVES.contains(step.action())) {
+                invocation.note(new AdviceText(step).outcome());
+            } else if (!hasPlan(step)) {
                 confirm(step); // it has no plan, and may not ask by itself
             }
             commands.run(step.command());

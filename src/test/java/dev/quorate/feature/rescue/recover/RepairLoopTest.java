@@ -22,6 +22,7 @@ import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.InnerCommands;
 import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.output.ReportView;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.health.ProbeResult;
 import dev.quorate.testing.FakeInvocation;
@@ -52,8 +53,7 @@ class RepairLoopTest {
     private static final RepairOptions HOST_OFF =
             RepairOptions.of(step(Action.START_HOSTS)).or(FORCE);
 
-    private final FakeInvocation operator =
-            new FakeInvocation(Lines.bind(List.of(WITH_PLAN), List.of("plan")), OutputFormat.JSON);
+    private final FakeInvocation operator = invocation(OutputFormat.JSON);
     private final FakeTarget cluster = new FakeTarget();
 
     @Test
@@ -219,6 +219,50 @@ class RepairLoopTest {
         assertThat(operator.notes()).contains("done: nothing was changed");
     }
 
+    @Test
+    void offersAPrecautionOnceAndListsItIfItIsDeclined() throws Exception {
+        operator.atTerminal().typing("no");
+        cluster.whenHealthy = RepairOptions.of(step(Action.PROMOTE_NOW));
+
+        repair(RepairOptions.of(START));
+
+        assertThat(cluster.ran).containsExactly("cluster up");
+        assertThat(operator.notes()).endsWith("declined: member promote m", "remaining: member promote m");
+        assertThat(operator.written()).contains("\"end\":\"healthy\"");
+    }
+
+    @Test
+    void onlyAPersonCanAcceptAPrecaution() throws Exception {
+        cluster.whenHealthy = RepairOptions.of(step(Action.PROMOTE_NOW));
+        RepairLoop.run(invocation(OutputFormat.JSON).assumingYes(), cluster, cluster);
+        assertThat(cluster.ran).isEmpty();
+
+        operator.atTerminal().typing("yes");
+        repair();
+
+        assertThat(cluster.ran).containsExactly("member promote m");
+    }
+
+    @Test
+    void aPersonReadsTheFaultOnceAndThenOneVerdictWithWhatRemains() throws Exception {
+        FakeInvocation person = invocation(OutputFormat.AUTO).withBriefNotes().assumingYes();
+        cluster.advice.add(RepairOptions.of(FOUND.advise(Action.REPLACE_MEMBER, List.of("m"))));
+        cluster.whenHealthy = RepairOptions.of(step(Action.PROMOTE_NOW));
+
+        RepairLoop.run(person, cluster, cluster);
+
+        assertThat(person.notes()).noneMatch(note -> note.contains("adopt") || note.contains("remaining"));
+        assertThat(cluster.shown)
+                .satisfiesExactly(
+                        fault -> assertThat(fault).contains("is degraded"),
+                        verdict -> assertThat(verdict).contains("is healthy again after"),
+                        next -> assertThat(next).isEqualTo("Next: member promote m"));
+    }
+
+    private static FakeInvocation invocation(OutputFormat format) {
+        return new FakeInvocation(Lines.bind(List.of(WITH_PLAN), List.of("plan")), format);
+    }
+
     private void assertEnds(String end, RepairOptions... advice) {
         assertThatThrownBy(() -> repair(advice)).isInstanceOf(OperatorException.class);
         assertThat(operator.written()).contains("\"end\":\"" + end + "\"");
@@ -242,14 +286,15 @@ class RepairLoopTest {
 
         private final Deque<RepairOptions> advice = new ArrayDeque<>();
         private final List<String> ran = new ArrayList<>();
+        private final List<String> shown = new ArrayList<>();
+        private RepairOptions whenHealthy = RepairOptions.NONE;
         private Optional<RuntimeException> failure = Optional.empty();
 
         @Override
         public Assessment diagnose() {
-            ClusterCondition broken = ClusterCondition.DEGRADED;
-            Diagnosis diagnosis = advice.isEmpty()
-                    ? Diagnosis.of(ClusterCondition.HEALTHY)
-                    : new Diagnosis(broken, broken.severity(), List.of(), advice.remove(), List.of(), List.of(broken));
+            ClusterCondition state = advice.isEmpty() ? ClusterCondition.HEALTHY : ClusterCondition.DEGRADED;
+            RepairOptions options = advice.isEmpty() ? whenHealthy : advice.remove();
+            var diagnosis = new Diagnosis(state, state.severity(), List.of(), options, List.of(), List.of(state));
             ClusterEvidence evidence = ClusterEvidence.ofEndpoints(
                     new ProbeResult.Nothing(List.of()), "", ServingEvidence.NONE, Optional.empty(), LocalRecords.NONE);
             return new Assessment(evidence, diagnosis, List.of(), List.of(), List.of());
@@ -276,7 +321,7 @@ class RepairLoopTest {
 
         @Override
         public CommandSpec declaration(String command) {
-            return command.startsWith("alarm")
+            return command.startsWith("alarm") || command.startsWith("member promote")
                     ? CommandSpec.named(command, "Has no plan").runs(_ -> {})
                     : WITH_PLAN;
         }
@@ -292,7 +337,9 @@ class RepairLoopTest {
         }
 
         @Override
-        public void show(View view) {}
+        public void show(View view) {
+            shown.addAll(((ReportView) view).report().lines(false));
+        }
 
         @Override
         public boolean sharesOutput() {
