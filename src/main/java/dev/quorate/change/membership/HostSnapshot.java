@@ -25,7 +25,7 @@ record HostSnapshot(NodeLayout member, EndpointStatus status, Path file) {
     private static final long LARGE = 16L << 20;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
-    private static final ShellScript SAVE = ShellScript.file("safety-snapshot", "save a snapshot");
+    static final ShellScript SAVE = ShellScript.file("safety-snapshot", "save a snapshot");
 
     static boolean suits(NodeLayout member) {
         return member.runtime().site().hasSshHosts() && member.host().isDistant();
