@@ -33,8 +33,8 @@ class KubeadmProcedureE2E {
             nodes.shell(NODE, "kill -STOP $(pidof etcd); cd /var/lib/etcd/member; shred wal/*.wal snap/db");
             nodes.shell(NODE, "kill -KILL $(pidof etcd)");
             KubernetesNodes.await("a failed start of etcd")
-                    .untilAsserted(
-                            () -> assertThat(replay.run("quorate recover")).contains("failed to open database"));
+                    .untilAsserted(() ->
+                            assertThat(replay.run("quorate recover --full")).contains("failed to open database"));
             replay.runUntil("quorate recover restore");
             replay.followAdvice();
 

@@ -26,8 +26,8 @@ class ClientAdviceTest {
     void saysWhosePasswordsCount() {
         assertThat(advice(true))
                 .satisfiesExactly(
-                        first -> assertThat(first).contains("passwords from the restored data"),
-                        second -> assertThat(second).startsWith("restart all clients that log in with a password"));
+                        first -> assertThat(first).startsWith("restart all clients that log in with a password"),
+                        second -> assertThat(second).contains("passwords from the restored data"));
     }
 
     private static List<String> advice(boolean authentication, String... prefixes) {
