@@ -89,7 +89,10 @@ record NewCluster(ClusterFiles files, Supplier<String> tokens) {
             return document;
         }
         ClusterFile.write(file, text, invocation.get(ClusterFlags.FORCE));
-        invocation.note(invocation.inner() && invocation.brief() ? "The cluster file is now " + file : "wrote " + file);
+        invocation.note(
+                invocation.inner() && invocation.brief()
+                        ? "The cluster is now adopted on this machine."
+                        : "wrote " + file);
         return document;
     }
 }

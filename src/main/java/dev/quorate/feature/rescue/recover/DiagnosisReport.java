@@ -58,7 +58,7 @@ record DiagnosisReport(Assessment assessment) {
         }
         return Cause.merged(assessment.evidence().members().stream()
                 .flatMap(member -> revision(view, member)
-                        .map(text -> Cause.fact(Cause.Kind.MEMBER_AHEAD, member.name(), "data up to revision " + text))
+                        .map(text -> Cause.fact(Cause.Kind.MEMBER_AHEAD, member.name(), "data up to " + text))
                         .stream())
                 .toList());
     }
@@ -68,10 +68,11 @@ record DiagnosisReport(Assessment assessment) {
             return Optional.empty();
         }
         return view.reportedRevision(member)
-                .map(String::valueOf)
+                .map(revision -> "revision " + revision)
                 .or(() -> member.data()
                         .filter(data -> data.startable() && data.knowsRevision() && data.revision() > 0)
-                        .map(data -> data.revision() + (data.highestRevision() > data.revision() ? " or later" : "")));
+                        .map(data -> (data.highestRevision() > data.revision() ? "at least revision " : "revision ")
+                                + data.revision()));
     }
 
     /** All options, the recommended one first. */
