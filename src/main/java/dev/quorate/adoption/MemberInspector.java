@@ -129,7 +129,7 @@ record MemberInspector(Host host, EtcdVersion version) {
                         ? OperatorException.of(
                                 ExitCode.INVALID_INPUT,
                                 "%s on %s does not report an etcd version".formatted(program.get(), host.name()),
-                                "check that '%s --version' works on that host; correct that absolute path in the unit, or install etcd again if the file is missing, damaged or for another CPU; or specify a different unit with --unit NAME"
+                                "install etcd again if %s is missing, damaged or for another CPU; otherwise correct its path in the unit, or name another unit with --unit NAME"
                                         .formatted(program.get()))
                         : OperatorException.of(
                                 ExitCode.INVALID_INPUT,

@@ -156,7 +156,7 @@ public record ReplaceUnmanagedMember(
         List<String> lines = new ArrayList<>(List.of(
                 "%s was added to the cluster again. Now do this where it runs:".formatted(name),
                 "  1. Stop etcd, and make sure that nothing restarts it.",
-                "  2. Move its data directory aside, and its WAL directory if it has one. Do this even if the data",
+                "  2. Move aside what is in its data directory, and any WAL directory. Do this even if the data",
                 "     was lost: a failed start leaves files that etcd cannot join with.",
                 "  3. Start etcd with these settings. Change them where they are set now; as flags, they are",
                 "     --name, --initial-cluster, --initial-advertise-peer-urls and --initial-cluster-state."));

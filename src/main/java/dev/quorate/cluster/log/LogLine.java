@@ -51,7 +51,7 @@ public record LogLine(Level level, String message, String error, Optional<Instan
 
     /** Stack traces, raft's elections, and what systemd says after every failure. */
     private static final Pattern NO_NEWS = Pattern.compile(
-            "^\\s|^\\S+\\(.*\\)$|: Failed (with result|to kill|to send signal) |^Failed to start |Start request repeated| INFO: |failed to detect default host| grpc: ");
+            "^\\s|^\\S+\\(.*\\)$|: Failed (with result|to execute|to kill|to send signal) |^Failed to start |Start request repeated| INFO: |failed to detect default host| grpc: ");
 
     private static final Pattern CONNECTION_LOST = Pattern.compile(
             "\\bEOF\\b|connection refused|connection reset|broken pipe|closed network connection|i/o timeout"

@@ -51,8 +51,8 @@ record ChangesSinceServing(List<String> report, WrittenSettings written, Path pr
         Map<String, String> settings = settings();
         String names = String.join(", ", settings.isEmpty() ? files : settings.keySet());
 
-        HostFact change = HostFact.of(
-                isReversible(settings.keySet()) ? "reversible-change" : "changed-files",
+        String reversible = settings.isEmpty() ? "reversible-change" : "changed-settings";
+HostFact change = HostFact.of(isReversible(settings.keySet()) ? reversible : "changed-files",
                 String.join(", ", files),
                 names);
         return Stream.concat(
@@ -94,12 +94,12 @@ record ChangesSinceServing(List<String> report, WrittenSettings written, Path pr
         now.forEach((name, value) -> {
             String old = before.getOrDefault(name, "not set");
             if (!value.equals(old) && !value.matches(".*[$%`\\s].*")) {
-                changes.put(name, "%s was %s then, and is %s now".formatted(name, old, value));
+                changes.put(name, "%s was %s when it last kept running, and is %s now".formatted(name, old, value));
             }
         });
         before.forEach((name, old) -> {
             if (!written.mentions(name)) {
-                changes.put(name, "%s was %s then, and is not set now".formatted(name, old));
+                changes.put(name, "%s was %s when it last kept running, and is not set now".formatted(name, old));
             }
         });
         return changes;

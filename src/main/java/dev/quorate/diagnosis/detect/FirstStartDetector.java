@@ -38,11 +38,11 @@ final class FirstStartDetector {
         long clusters = new UnformedCluster(evidence).clusters();
         List<String> blank = new UnformedCluster(evidence).blank();
         if (!blank.isEmpty()) {
-            return "stop etcd on %s, move the data directory aside, and start it again: its log does not even list the members, so it will never hold an election"
+            return "stop etcd on %s, move the contents of the data directory aside, and start it again: its log does not even list the members, so it will never hold an election"
                     .formatted(String.join(", ", blank));
         }
         if (clusters > 1) {
-            return "give all members the same initial-cluster and initial-cluster-token (they have different cluster IDs now). etcd reads these only without data, so stop all members, move their data directories aside, and start them at the same time";
+            return "give all members the same initial-cluster and initial-cluster-token (they have different cluster IDs now). etcd reads these only without data, so stop all members, move the contents of their data directories aside, and start them at the same time";
         }
         List<String> errors = evidence.members(MemberCondition.EMPTY::equals).stream()
                 .flatMap(member -> errors(evidence, member))

@@ -50,6 +50,8 @@ final class MemberCauses {
                 continue;
             }
             causes.addAll(LogCauses.of(evidence, member));
+// The settings say more than the names of their files, which are listed first.
+evidence.changesOf(member).reversed().forEach(change -> causes.add(Cause.fact(Kind.SETTING, member.name(), change.what())));
             otherVersion(evidence, member).ifPresent(causes::add);
             causes.addAll(of(evidence, member));
             evidence.runProblems(member).stream()
@@ -59,8 +61,7 @@ final class MemberCauses {
                             Kind.WARNING,
                             member.name(),
                             problem.what() + (problem.hasRemedy() ? "; " + problem.remedy() : ""))));
-            evidence.changesOf(member)
-                    .forEach(change -> causes.add(Cause.fact(Kind.SETTING, member.name(), change.what())));
+            
         }
         return causes;
     }

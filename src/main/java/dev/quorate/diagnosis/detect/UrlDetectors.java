@@ -147,7 +147,7 @@ final class UrlDetectors {
                     .formatted(member);
         }
         return new UnformedCluster(evidence).hasNoTrace()
-                ? "give listen-peer-urls, initial-advertise-peer-urls and initial-cluster the same peer address and port. etcd reads the last two only without data, so stop all members, move their data directories aside, and start them at the same time"
+                ? "give listen-peer-urls, initial-advertise-peer-urls and initial-cluster the same peer address and port. etcd reads the last two only without data, so stop all members, move the contents of their data directories aside, and start them at the same time"
                 : "make listen-peer-urls match that peer URL, and restart etcd";
     }
 

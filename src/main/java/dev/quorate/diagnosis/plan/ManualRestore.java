@@ -152,10 +152,17 @@ record ManualRestore(Repairs repairs, ClusterEvidence evidence) {
                     Action.RESTORE_MEMBER,
                     List.of(member.name()),
                     command(member, restored, restore),
-                    remark(restore) + moved));
+                    remark(restore) + newDirectory(restore) + moved));
         }
         steps.add(repairs.step(Action.START_RESTORED, names(members)));
         return steps;
+    }
+
+    /** etcd's user usually cannot create its own data directory. */
+    private static String newDirectory(Restore restore) {
+        return restore.version().filter(version -> version.minor() < 5).isPresent()
+                ? "; etcdctl 3.4 refuses a directory that exists, so add /new to ETCD_DATA_DIR, and afterwards move new/member up into the data directory"
+                : "";
     }
 
     /** A loopback peer URL gets the address of the member's host, unless all members have one. etcdutl refuses the placeholder. */

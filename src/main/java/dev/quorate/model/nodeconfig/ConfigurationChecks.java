@@ -135,6 +135,9 @@ public record ConfigurationChecks(String member, NodeSettings settings) {
     }
 
     private void initialCluster(Findings findings) {
+        if (settings.get(Setting.INITIAL_CLUSTER).filter(ShellWords::isComputed).isPresent()) {
+            return;
+        }
         Set<String> names = new HashSet<>();
         Set<String> urls = new HashSet<>();
         for (String entry : settings.list(Setting.INITIAL_CLUSTER)) {

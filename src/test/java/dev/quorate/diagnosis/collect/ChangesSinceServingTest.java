@@ -30,9 +30,9 @@ class ChangesSinceServingTest {
                 .extracting(HostFact::what)
                 .containsExactly(
                         "changed since its last successful start: " + UNIT,
-                        "max-txn-ops was 200 then, and is not set now",
-                        "max-wals was 9 then, and is 3 now",
-                        "snapshot-count was not set then, and is 7 now");
+                        "max-txn-ops was 200 when it last kept running, and is not set now",
+                        "max-wals was 9 when it last kept running, and is 3 now",
+                        "snapshot-count was not set when it last kept running, and is 7 now");
         assertThat(found.getFirst().remedy()).contains("max-txn-ops, max-wals, snapshot-count");
     }
 
