@@ -197,7 +197,7 @@ public enum Action {
             "corrects the member list, so that {1} can join at its next start; {loss}"),
     PROMOTE_LEARNER(
             inContext("member promote {member}"), "makes it a voting member, once it has started and copied the data"),
-    PROMOTE_NOW(inContext("member promote {member}"), "makes {members} a voting member{0}"),
+    PROMOTE_NOW(inContext("member promote {member}"), "makes {members}, which has caught up, a voting member{0}"),
     CLEAR_DATA(
             "stop etcd on {members}, and move the contents of the data directory (and a separate WAL directory itself) aside"),
     START_AS_JOINING("start etcd on {members} with these settings, given as environment variables or as the"

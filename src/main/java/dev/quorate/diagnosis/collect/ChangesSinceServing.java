@@ -52,9 +52,8 @@ record ChangesSinceServing(List<String> report, WrittenSettings written, Path pr
         String names = String.join(", ", settings.isEmpty() ? files : settings.keySet());
 
         String reversible = settings.isEmpty() ? "reversible-change" : "changed-settings";
-HostFact change = HostFact.of(isReversible(settings.keySet()) ? reversible : "changed-files",
-                String.join(", ", files),
-                names);
+        HostFact change = HostFact.of(
+                isReversible(settings.keySet()) ? reversible : "changed-files", String.join(", ", files), names);
         return Stream.concat(
                         Stream.of(change),
                         settings.values().stream()

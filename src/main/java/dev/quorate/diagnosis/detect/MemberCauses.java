@@ -50,8 +50,10 @@ final class MemberCauses {
                 continue;
             }
             causes.addAll(LogCauses.of(evidence, member));
-// The settings say more than the names of their files, which are listed first.
-evidence.changesOf(member).reversed().forEach(change -> causes.add(Cause.fact(Kind.SETTING, member.name(), change.what())));
+            // The settings say more than the names of their files, which are listed first.
+            evidence.changesOf(member)
+                    .reversed()
+                    .forEach(change -> causes.add(Cause.fact(Kind.SETTING, member.name(), change.what())));
             otherVersion(evidence, member).ifPresent(causes::add);
             causes.addAll(of(evidence, member));
             evidence.runProblems(member).stream()
@@ -61,9 +63,12 @@ evidence.changesOf(member).reversed().forEach(change -> causes.add(Cause.fact(Ki
                             Kind.WARNING,
                             member.name(),
                             problem.what() + (problem.hasRemedy() ? "; " + problem.remedy() : ""))));
-            
         }
         return causes;
+    }
+
+    static Cause learner(String name) {
+        return Cause.fact(Kind.LEARNER, name, "it is a learner, so it does not vote and refuses most requests");
     }
 
     /** It replaces all other causes: what keeps such a member from starting, such as a disabled unit, must not be repaired. */
@@ -110,8 +115,7 @@ evidence.changesOf(member).reversed().forEach(change -> causes.add(Cause.fact(Ki
         if (inRaft.isPresent()) {
             causes.add(Cause.fact(Kind.VOTE_DIFFERS, name, inRaft.get()));
         } else if (!member.votes()) {
-            causes.add(
-                    Cause.fact(Kind.LEARNER, name, "it is a learner, so it does not vote and refuses most requests"));
+            causes.add(learner(name));
         }
         if (!member.problem().isEmpty()) {
             causes.add(Cause.fact(

@@ -49,14 +49,14 @@ final class PrecautionDetector {
 
     private static Optional<Precaution> learner(ClusterState state) {
         int voters = state.votes().voters();
-        String risk = voters == 2 ? "; until it votes, the cluster cannot tolerate a failure" : "";
+        Cause risk = Cause.fact(Cause.Kind.LEARNER, "with 2 voting members, the cluster cannot tolerate a failure");
         String warning = voters == 1 ? "; the cluster then needs both members, so add a third" : "";
         return state.members().stream()
                 .filter(member -> member.role() == Role.LEARNER && hasCaughtUp(member, state))
                 .map(MemberState::name)
                 .findFirst()
                 .map(name -> new Precaution(
-                        List.of(Cause.fact(Cause.Kind.LEARNER, name, "this learner has caught up" + risk)),
+                        voters == 2 ? List.of(MemberCauses.learner(name), risk) : List.of(MemberCauses.learner(name)),
                         Repair.of(Action.PROMOTE_NOW, List.of(name), warning)));
     }
 

@@ -121,7 +121,8 @@ public record MemberFindings(
 
     /** For a member whose settings could not be read. Other rules cover a host without a trace of etcd, and other owners. */
     public MemberFindings assumed(Failure why) {
-        boolean own = management.equals(ExternalManagement.OWN) || (management.alone() && installation.version().isEmpty());
+        boolean own = management.equals(ExternalManagement.OWN)
+                || (management.alone() && installation.version().isEmpty());
         return (data.isEmpty() && installation.lastExit().isEmpty()) || !own
                 ? this
                 : new MemberFindings(
