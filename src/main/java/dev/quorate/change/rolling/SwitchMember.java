@@ -144,6 +144,11 @@ public record SwitchMember(
     }
 
     @Override
+    public List<String> details() {
+        return files.stream().flatMap(part -> part.details().stream()).toList();
+    }
+
+    @Override
     public List<String> notes() {
         return Stream.concat(files.stream(), Stream.of(restart))
                 .flatMap(part -> part.notes().stream())

@@ -21,7 +21,7 @@ import java.util.Optional;
  *
  * @param command the name of the operation
  * @param name of the cluster
- * @param target the version of etcd, and where the members are
+ * @param target its name, the version of etcd, and where the members are
  */
 public record PlanHeading(String command, String name, String target, Optional<KnownCluster> known) {
 
@@ -40,21 +40,24 @@ public record PlanHeading(String command, String name, String target, Optional<K
                 .orElseGet(() -> ", on "
                         + StepDescription.list(
                                 spec.members().stream().map(NodeSpec::address).toList()));
-        return new PlanHeading(command, cluster.name(), "etcd " + before + wanted + where, Optional.of(cluster));
+        return new PlanHeading(
+                command, cluster.name(), cluster.name() + ", etcd " + before + wanted + where, Optional.of(cluster));
     }
 
     /** For an operation that reads no cluster file. */
     public static PlanHeading of(String command, String name, ClusterState state) {
         String versions = StepDescription.list(
                 state.versions().keySet().stream().map(EtcdVersion::toString).toList());
-        String endpoints = StepDescription.list(state.members().stream()
+        List<String> endpoints = state.members().stream()
                 .flatMap(member -> member.endpoint().stream())
                 .map(Endpoint::authority)
-                .toList());
+                .toList();
+        boolean unnamed = endpoints.contains(name);
         return new PlanHeading(
                 command,
                 name,
-                (versions.isEmpty() ? "" : "etcd " + versions + ", ") + "at " + endpoints,
+                (unnamed ? "" : name + ", ") + (versions.isEmpty() ? "" : "etcd " + versions + ", ") + "at "
+                        + StepDescription.list(endpoints),
                 Optional.empty());
     }
 
@@ -62,7 +65,7 @@ public record PlanHeading(String command, String name, String target, Optional<K
     public Report report(String goal, Invocation invocation) {
         return Report.of((invocation.inner() ? "Repair: " : "Plan: ")
                         + (goal.isEmpty() ? command : "%s (%s)".formatted(goal, command)))
-                .row("Cluster", name + ", " + target)
+                .row("Cluster", target)
                 .row("File", known.map(cluster -> file(cluster, invocation)).orElse(""));
     }
 

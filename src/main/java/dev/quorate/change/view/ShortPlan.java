@@ -98,8 +98,8 @@ public record ShortPlan(PlanHeading heading, PlanView plan) {
         return switch (listed) {
             case ALL ->
                 !step.is(StepDescription.Option.PROOF)
-                        && stepsOf(row)
-                                .anyMatch(each -> each.changes() && !(each.unwrapped() instanceof UpdateClusterFile));
+                        && stepsOf(row).anyMatch(Step::changes)
+                        && stepsOf(row).noneMatch(each -> each.unwrapped() instanceof UpdateClusterFile);
             case SETUP -> step.is(StepDescription.Option.SETUP) && !row.isUncertain();
             case NONE -> false;
         };

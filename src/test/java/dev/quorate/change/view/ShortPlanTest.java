@@ -193,7 +193,7 @@ class ShortPlanTest {
     }
 
     private static List<String> shown(PlanView plan, PlanSummary summary) {
-        var heading = new PlanHeading("member replace", "prod", "etcd 3.5.30, on 10.0.0.1", Optional.empty());
+        var heading = new PlanHeading("member replace", "prod", "prod, etcd 3.5.30, on 10.0.0.1", Optional.empty());
         return new ShortPlan(heading, plan)
                 .report(summary, line(OutputFormat.AUTO))
                 .lines(false);

@@ -78,6 +78,11 @@ public final class EditConfiguration extends InformedStep<MemberSources> {
     }
 
     @Override
+    public List<String> details() {
+        return notes;
+    }
+
+    @Override
     public List<String> notes() {
         return notes;
     }

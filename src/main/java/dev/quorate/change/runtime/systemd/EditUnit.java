@@ -71,6 +71,11 @@ public final class EditUnit extends InformedStep<MemberSources> {
     }
 
     @Override
+    public List<String> details() {
+        return notes;
+    }
+
+    @Override
     public List<String> notes() {
         return notes;
     }

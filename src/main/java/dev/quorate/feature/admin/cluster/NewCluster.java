@@ -89,10 +89,9 @@ record NewCluster(ClusterFiles files, Supplier<String> tokens) {
             return document;
         }
         ClusterFile.write(file, text, invocation.get(ClusterFlags.FORCE));
-        invocation.note(
-                invocation.inner() && invocation.brief()
-                        ? "The cluster is now adopted on this machine."
-                        : "wrote " + file);
+        if (!invocation.inner() || !invocation.brief()) {
+            invocation.note("wrote " + file);
+        }
         return document;
     }
 }

@@ -62,6 +62,10 @@ record CauseLines(Assessment assessment) {
     }
 
     private boolean isHarmlessEntry(Cause cause) {
+        if (assessment.condition() == ClusterCondition.NO_SPACE
+                && absent().findAny().isEmpty()) {
+            return cause.kind() == Kind.LOG_ENTRY; // the refused writes
+        }
         return cause.kind() == Kind.LOG_ENTRY
                 && !assessment.mainCauses().contains(cause)
                 && absent().anyMatch(member -> member.name().equals(cause.member())

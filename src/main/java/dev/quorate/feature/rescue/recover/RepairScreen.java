@@ -46,8 +46,13 @@ final class RepairScreen {
             commands.show(new AssessmentView(found));
             return;
         }
-        String available = found.evidence().cluster() + " is available, but:";
-        print(Report.of(healthy ? available : report.verdict()).append(report.facts()));
+        List<String> facts = report.facts().lines(invocation.full());
+        String available = found.evidence().cluster() + " is available, but";
+        if (healthy && facts.size() == 1) {
+            print(Report.of(available + " " + facts.getFirst().strip() + "."));
+        } else {
+            print(Report.of(healthy ? available + ":" : report.verdict()).append(report.facts()));
+        }
     }
 
     private boolean isShown(Assessment found) {
