@@ -128,11 +128,8 @@ final class GeneratedSession {
     private void compaction() throws InterruptedException {
         String revision = put(key());
         put("/shared");
-        String shown =
-                type(oneOf(List.of("compaction " + revision, "compact --physical " + revision, "compaction --keep 2")));
-        if (shown.contains("for good")) {
-            type("yes");
-        }
+        type(oneOf(List.of("compaction " + revision, "compact --physical " + revision, "compaction --keep 2"))
+                + " --yes");
     }
 
     private void revert() throws InterruptedException {
