@@ -180,7 +180,7 @@ class SystemdHostIT {
                 .contains("program /bin/sh", "variable ETCD_NAME=a", "changed /srv/after")
                 .doesNotContain("/srv/before");
 
-        failing("edited", "ExecStart=/bin/sh -c '" + serving + "; journalctl --sync; sleep 1; kill -9 0'");
+        failing("edited", "ExecStart=/bin/sh -c '" + serving + "; journalctl --sync; sleep 1; kill -9 $$$$'");
         failing(
                 "edited",
                 "ExecStart=/bin/sh -c '" + serving.replace("=a", "=b") + "; journalctl --sync; sleep 1; exit 2'");
