@@ -92,7 +92,7 @@ class WhatFillsIT {
         IntStream.range(0, 3).forEach(_ -> put("/probe", 1));
         IntStream.range(0, 20).forEach(_ -> put("/app/state", 100_000));
 
-        awaitSpace("old revisions and deleted keys use about [\\d.]+ MB, probably in /app/");
+        awaitSpace("old revisions and deleted keys use about [\\d.]+ MB, probably in /app/state");
     }
 
     @Test
