@@ -30,8 +30,10 @@ import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.HostNeeds;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
@@ -349,6 +351,8 @@ public record ReplaceMember(
     @Override
     public PlanSummary summary(KnownCluster known, PlanReport preview) {
         String shown = ProperName.of(member.name());
+        boolean edits = known.clusterDirectory().isAdopted()
+                && MemberOwner.of(known.spec()).allows(OwnerTask.CONFIGURE);
         return PlanSummary.of("rebuild %s from the other members".formatted(shown), Listed.SETUP)
                 .with(
                         Topic.CHANGES,
@@ -356,6 +360,12 @@ public record ReplaceMember(
                                 ? List.of()
                                 : List.of("the address of %s: %s -> %s"
                                         .formatted(shown, old.address(), member.address())))
+                .with(
+                        Topic.CHANGES,
+                        edits
+                                ? List.of("the settings that %s needs to rejoin; a copy of each edited file is kept"
+                                        .formatted(shown))
+                                : List.of())
                 .with(Topic.LOSES, "any writes that only %s has".formatted(shown));
     }
 
