@@ -40,9 +40,6 @@ final class RepairLoop {
     /** Far more than any repair needs. It ends a run whose advice has other arguments each time. */
     private static final int MAX_STEPS = 30;
 
-    /** These run {@code host exec}. */
-    private static final Set<Action> ASK_BY_THEMSELVES = Set.of(Action.REPAIR_OWNER, Action.DELAY_START);
-
     private final Invocation invocation;
     private final InnerCommands commands;
     private final RepairTarget target;
@@ -247,9 +244,7 @@ final class RepairLoop {
     private Optional<RepairEnd> change(Advice step) throws Exception {
         String before = FailedRepair.fingerprint(latest.evidence());
         attempt(step, () -> {
-            if (invocation.interactive() && ASK_BY_THEMSELVES.contains(step.action())) {
-                invocation.note(new AdviceText(step).outcome());
-            } else if (!hasPlan(step)) {
+            if (!hasPlan(step) && !screen.asksByItself(step)) {
                 confirm(step); // it has no plan, and may not ask by itself
             }
             commands.run(step.command());

@@ -1,5 +1,7 @@
 package dev.quorate.feature.rescue.recover;
 
+import java.util.Set;
+import dev.quorate.cluster.advice.Action;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Precondition;
@@ -93,7 +95,7 @@ final class RepairScreen {
         } else if (step.afterAdoption().isEmpty() || step.target().isOutdated()) {
             invocation.note("");
             if (!hasPlan) {
-                invocation.note("Repair: " + step.command());
+                invocation.note("Repair: " + (asksByItself(step) ? step.effect() : step.command()));
             }
         }
         // The plan of a recovery states its loss. Other commands may not know what the diagnosis has found.
@@ -101,6 +103,14 @@ final class RepairScreen {
         if (invocation.showsReport() && hasPlan && untold) {
             invocation.note("warning: " + step.loss().text(String.join(", ", step.members())));
         }
+    }
+
+    /** {@code host exec} has no plan, but shows its command and asks. */
+    boolean asksByItself(Advice step) {
+        return invocation.interactive()
+                && invocation.brief()
+                && step.afterAdoption().isEmpty()
+                && Set.of(Action.REPAIR_OWNER, Action.DELAY_START).contains(step.action());
     }
 
     void changed() {
