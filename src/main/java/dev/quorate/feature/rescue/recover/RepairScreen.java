@@ -1,8 +1,7 @@
 package dev.quorate.feature.rescue.recover;
 
-import java.util.Set;
-import dev.quorate.cluster.advice.Action;
 import dev.quorate.base.time.DurationText;
+import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.diagnosis.rules.Assessment;
@@ -13,6 +12,7 @@ import dev.quorate.kernel.output.Report;
 import dev.quorate.kernel.output.ReportView;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What {@code recover --repair} says around the plans of its steps. A person gets each fact once, and advice only for what is left to do. A
