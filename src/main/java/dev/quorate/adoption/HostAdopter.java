@@ -8,6 +8,7 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.cluster.node.HostSettings;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.StoredIdentity;
@@ -96,7 +97,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
     private Adoption adopt(String name, List<String> addresses, boolean mayGuess) throws InterruptedException {
         Map<String, OperatorException> failures = new ConcurrentSkipListMap<>();
         List<NodeSpec> given = unnamed(addresses);
-        try {
+        try (var _ = ReadScope.open()) {
             Optional<Adoption> containers = new ContainerAdopter(hosts, unit, ssh).adopt(name, given, failures);
             return containers.isPresent() ? containers.get() : installed(name, given, failures, mayGuess);
         } catch (OperatorException e) {
@@ -403,6 +404,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
 
     Installed inspect(NodeSpec node, Optional<String> preferred) throws InterruptedException {
         Host host = hosts.apply(node);
+        new InstallationSurvey(host).ofStart(unit.or(() -> preferred).orElse(ServiceSpec.DEFAULT.name()));
         Optional<String> chosen =
                 unit.isEmpty() && preferred.isPresent() && MemberInspector.isEnabled(host, preferred.get())
                         ? preferred

@@ -39,7 +39,7 @@ record MemberInspector(Host host, EtcdVersion version) {
     static final List<Setting> CERTIFICATES =
             List.of(Setting.CERT_FILE, Setting.PEER_CERT_FILE, Setting.TRUSTED_CA_FILE, Setting.PEER_TRUSTED_CA_FILE);
 
-    private static final List<Path> MANIFESTS =
+    static final List<Path> MANIFESTS =
             List.of(ServiceSpec.STATIC_PODS.file(), Path.of("/etc/kubernetes/etcd.yaml.stopped"));
 
     private static final long LARGEST_SCRIPT = 64 * 1024;
@@ -57,6 +57,11 @@ record MemberInspector(Host host, EtcdVersion version) {
         settings.keeper().ifPresent(keeper -> {
             throw kept(keeper);
         });
+        new InstallationSurvey(host)
+                .ofSettings(
+                        paths(starter, settings, CERTIFICATES),
+                        paths(starter, settings, List.of(Setting.KEY_FILE, Setting.PEER_KEY_FILE)),
+                        () -> surroundings(starter, settings));
         return new FoundMember(
                 member,
                 starter,
@@ -270,16 +275,16 @@ record MemberInspector(Host host, EtcdVersion version) {
 
     /** The unit with the files that it names. */
     FoundUnit unit(String name) throws InterruptedException {
-        return withFiles(name, cat(name).orThrow().text());
+        return withFiles(name, cat(host, name).orThrow().text());
     }
 
     /** Like {@link #unit}; empty if the host has no such unit. */
     Optional<FoundUnit> unitIfPresent(String name) throws InterruptedException {
-        CommandResult result = cat(name);
+        CommandResult result = cat(host, name);
         return result.succeeded() ? Optional.of(withFiles(name, result.text())) : Optional.empty();
     }
 
-    private CommandResult cat(String name) throws InterruptedException {
+    static CommandResult cat(Host host, String name) throws InterruptedException {
         return host.run(ShellCommand.reads("systemctl", "cat", "--no-pager", bare(name) + ".service"));
     }
 
@@ -293,6 +298,7 @@ record MemberInspector(Host host, EtcdVersion version) {
 
     private FoundUnit withFiles(String name, String text) throws InterruptedException {
         FoundUnit unit = FoundUnit.of(bare(name), text, UnitName.asksHost(text) ? hostName() : "");
+        new InstallationSurvey(host).ofUnit(unit);
         Map<Path, String> files = new LinkedHashMap<>();
         Optional<Path> wrapper = unit.parsed().wrapper();
         if (wrapper.isPresent()

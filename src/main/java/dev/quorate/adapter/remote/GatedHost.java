@@ -67,6 +67,11 @@ abstract sealed class GatedHost implements Host permits AuditedHost, ReadOnlyHos
     }
 
     @Override
+    public void survey(List<Pending.Work<?>> queries) throws InterruptedException {
+        host.survey(queries);
+    }
+
+    @Override
     public boolean isDistant() {
         return host.isDistant();
     }

@@ -60,6 +60,13 @@ public interface Host {
         return query.run();
     }
 
+    /**
+     * Makes a {@link Survey} if the host is distant and its reads are remembered.
+     *
+     * @throws dev.quorate.base.failure.OperatorException only if the login fails
+     */
+    default void survey(List<Pending.Work<?>> queries) throws InterruptedException {}
+
     /** This host for a diagnosis or a dry run, which may refuse a look that could do harm. */
     default Host forInspection() {
         return this;
@@ -89,13 +96,6 @@ public interface Host {
             output = change.makeOn(this);
         }
         return output;
-    }
-
-    /** Makes a {@link Survey} if the host is distant. */
-    default void survey(List<Pending.Work<?>> queries) throws InterruptedException {
-        if (isDistant()) {
-            Survey.of(queries);
-        }
     }
 
     /** The services that the host's own manager runs: systemd, or the supervisor of this machine. */

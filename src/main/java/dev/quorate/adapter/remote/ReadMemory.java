@@ -84,6 +84,7 @@ public final class ReadMemory {
         if (earlier != null && isCurrent(scope, earlier.asked()) && !earlier.hasFailed()) {
             return earlier;
         }
+        scope.expected().forEach(topic -> related.addAll(known.topics.getOrDefault(topic, Set.of())));
         related.remove(command.words());
         request.add(new QueuedRead(command));
         if (!command.isLong()) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ public final class ReadScope implements AutoCloseable {
     private final @Nullable ReadScope outer;
     private final Map<Object, Object> values;
     private final List<Object> topics;
+    private final List<Object> expected = new CopyOnWriteArrayList<>();
     private final long freshSince;
     private final AtomicLong forgotten;
     private volatile boolean open = true;
@@ -41,6 +43,9 @@ public final class ReadScope implements AutoCloseable {
         this.values = around == null ? new ConcurrentHashMap<>() : around.values;
         this.freshSince = Math.max(freshSince, around == null ? 0 : around.freshSince);
         this.forgotten = new AtomicLong(around == null ? 0 : around.forgotten.get());
+        if (around != null && freshSince == 0) {
+            expected.addAll(around.expected);
+        }
         CURRENT.set(this);
     }
 
@@ -53,6 +58,13 @@ public final class ReadScope implements AutoCloseable {
     public static ReadScope about(Object topic) {
         return new ReadScope(
                 Stream.concat(Stream.of(topic), inheritedTopics().stream()).toList(), 0);
+    }
+
+    /** For work that is followed by {@code topics}. Their forgotten reads travel with the next request. */
+    public static ReadScope expecting(List<?> topics) {
+        ReadScope scope = open();
+        scope.expected.addAll(topics);
+        return scope;
     }
 
     /** Uses nothing that was read before now, and tries a host again that did not respond. */
@@ -115,6 +127,10 @@ public final class ReadScope implements AutoCloseable {
     /** A {@link #value} that holds connections. */
     public interface Resource {
         void release();
+    }
+
+    public List<Object> expected() {
+        return List.copyOf(expected);
     }
 
     /** What {@code owner} keeps until the outermost scope is closed. */

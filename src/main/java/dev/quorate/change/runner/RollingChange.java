@@ -5,6 +5,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.job.Tolerated;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.change.journal.ChangeOrder;
 import dev.quorate.change.journal.ChangeRecord;
 import dev.quorate.change.journal.ChangeRecords;
@@ -170,7 +171,10 @@ public final class RollingChange {
         private void check(Step next) throws InterruptedException {
             String what = "%s stopped before the step '%s': "
                     .formatted(order.title(), StepDescription.of(next.title()).action(List.of(next.target())));
-            List<ChangeRecord> copies = records(recorded::contains).read();
+            List<ChangeRecord> copies;
+            try (var _ = ReadScope.afresh(ChangeRecords.class)) { // another console may pause the change at any time
+                copies = records(recorded::contains).read();
+            }
             if (copies.isEmpty()) {
                 throw new Stop(
                         Failure.of(ExitCode.ERROR, what + "another console took it over, or all hosts were rebooted"));

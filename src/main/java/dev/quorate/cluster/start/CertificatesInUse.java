@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public record CertificatesInUse(NodeLayout layout) {
 
     /** The certificates and keys that etcd opens at its start. Those in the image of a container are not included. */
-    static List<Path> files(Node node) throws InterruptedException {
+    public static List<Path> files(Node node) throws InterruptedException {
         return node.runtime()
                 .isolation()
                 .filesOnHost(

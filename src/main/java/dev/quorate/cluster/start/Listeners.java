@@ -3,6 +3,7 @@ package dev.quorate.cluster.start;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.PresentFile;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.reading.ReadScope;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -123,7 +124,10 @@ public final class Listeners {
             throws InterruptedException {
         Set<Holder> holders = holders(urls);
         if (holders.isEmpty()) {
-            List<Listener> now = of(host).listeners;
+            List<Listener> now;
+            try (var _ = ReadScope.unremembered()) {
+                now = of(host).listeners;
+            }
             return urls.stream().flatMap(this::inTheWayOf).anyMatch(now::contains)
                     ? Optional.of(holders)
                     : Optional.empty();

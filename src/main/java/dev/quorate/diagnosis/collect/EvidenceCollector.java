@@ -91,7 +91,7 @@ public record EvidenceCollector(
     }
 
     ClusterEvidence of(AssessedCluster assessed, Depth depth) throws InterruptedException {
-        try (var _ = ReadScope.about(EvidenceCollector.class);
+        try (var _ = ReadScope.open();
                 var readings = new ReadingsProbe(sources, assessed, depth, clock, working)) {
             Collected found = assessed.known().isEmpty()
                     ? ofEndpoints(assessed, depth, readings)
@@ -168,7 +168,8 @@ public record EvidenceCollector(
         List<NodeLayout> broken = answering.stream()
                 .filter(layout -> !endpoints.quorum() || !serves(endpoints, layout) || mayBeAlone(endpoints, layout))
                 .toList();
-        try (var load = Pending.of(true, () -> endpoints.load(assessed, answering, compared, clock));
+        try (var _ = HostAnswers.ask(answering, working, layout -> MemberSurvey.of(layout, broken.contains(layout)));
+                var load = Pending.of(true, () -> endpoints.load(assessed, answering, compared, clock));
                 var unfinished = Pending.of(
                         true,
                         () -> operations.access().unfinished(assessed.known().orElseThrow(), answering));

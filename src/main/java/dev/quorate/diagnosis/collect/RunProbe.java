@@ -217,7 +217,7 @@ record RunProbe(Clock clock, Clock working, MissingDisks missingDisks) {
                 .toList();
     }
 
-    private static List<HostFact> ofAdoptedUnit(NodeLayout layout) throws InterruptedException {
+    static List<HostFact> ofAdoptedUnit(NodeLayout layout) throws InterruptedException {
         Optional<MemberTexts> texts = RunEvidence.isAdopted(layout.spec())
                 ? layout.runtime().definitions().texts(layout)
                 : Optional.empty();

@@ -135,7 +135,8 @@ public final class SettingsProbe {
     }
 
     private static Optional<ObservedSettings> ofProcess(Node node, long pid) throws InterruptedException {
-        List<String> lines = node.run(PROCESS.reads(pid)).orThrow().lines();
+        List<String> lines =
+                node.run(PROCESS.reads(pid).unremembered()).orThrow().lines();
         if (lines.isEmpty()) {
             return Optional.empty();
         }

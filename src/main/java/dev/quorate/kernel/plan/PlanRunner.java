@@ -157,11 +157,15 @@ public final class PlanRunner {
         Instant start = clock.instant();
         listener.stageStarted(stage);
         // A stage that is not independent may make a change, or wait.
-        StepReads.survey(plan.stages().stream()
+        List<Stage> coming = plan.stages().stream()
                 .skip(index)
                 .takeWhile(later -> later.independent() || !work.changes())
-                .toList());
-        List<StepOutcome> outcomes = outcomesOf(stage, listener, work);
+                .toList();
+        StepReads.survey(coming);
+        List<StepOutcome> outcomes;
+        try (var _ = StepReads.expecting(coming)) {
+            outcomes = outcomesOf(stage, listener, work);
+        }
         listener.stageFinished(stage, outcomes, Duration.between(start, clock.instant()));
         return outcomes;
     }

@@ -33,6 +33,15 @@ final class StepReads {
         return step.unwrapped() instanceof GuardedStep ? ReadScope.afresh(Topic.of(step)) : ReadScope.open();
     }
 
+    /** The scope for the first of {@code stages}, whose first request also serves the others. */
+    static ReadScope expecting(List<Stage> stages) {
+        return ReadScope.expecting(stages.stream()
+                .filter(Stage::independent)
+                .flatMap(stage -> stage.steps().stream())
+                .map(Topic::of)
+                .toList());
+    }
+
     /** Reads what the {@link Stage#independent} ones of {@code stages} need, if the command meets them for the first time. */
     static void survey(List<Stage> stages) throws InterruptedException {
         try (ReadScope scope = ReadScope.open()) {

@@ -5,11 +5,13 @@ import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /** Sends the reads of one connection. Those that arrive while its requests are under way travel together in the next one. */
 final class ReadQueue {
@@ -17,29 +19,43 @@ final class ReadQueue {
     /** More than one, so that a slow read does not hold up all others. Each needs a shell. */
     private static final int MAX_REQUESTS = 2;
 
+    /** How long a request to a distant host waits for one more read. */
+    private static final Duration GATHERING = Duration.ofMillis(4);
+
     private final List<QueuedRead> waiting = new ArrayList<>();
     private int requests;
+    private boolean gathering;
 
     synchronized void add(List<QueuedRead> reads, Runner runner, Elevation elevation) {
         reads.forEach(QueuedRead::advance);
         waiting.addAll(reads);
-        if (requests < MAX_REQUESTS) {
+        if (!waiting.isEmpty() && !gathering && requests < MAX_REQUESTS) {
             requests++;
+            gathering = true;
             Daemons.start("ssh reads", () -> {
-                for (List<QueuedRead> request = next(); !request.isEmpty(); request = next()) {
-                    send(request, runner, elevation);
-                }
+                send(gather(runner.isDistant()), runner, elevation);
+                finish(runner, elevation);
             });
         }
     }
 
-    private synchronized List<QueuedRead> next() {
-        List<QueuedRead> request = List.copyOf(waiting);
-        waiting.clear();
-        if (request.isEmpty()) {
-            requests--;
+    private List<QueuedRead> gather(boolean distant) {
+        for (int seen = 0; ; LockSupport.parkNanos(GATHERING.toNanos())) {
+            synchronized (this) {
+                if (!distant || seen == waiting.size()) {
+                    List<QueuedRead> request = List.copyOf(waiting);
+                    waiting.clear();
+                    gathering = false;
+                    return request;
+                }
+                seen = waiting.size();
+            }
         }
-        return request;
+    }
+
+    private synchronized void finish(Runner runner, Elevation elevation) {
+        requests--;
+        add(List.of(), runner, elevation);
     }
 
     /** After a lost connection, each caller asks again by itself, and connects again for that. */

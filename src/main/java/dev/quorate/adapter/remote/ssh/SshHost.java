@@ -12,7 +12,9 @@ import dev.quorate.adapter.remote.Services;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.concurrent.Pending;
+import dev.quorate.base.concurrent.Survey;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.base.trace.CommandTrace;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -77,6 +79,16 @@ final class SshHost implements Host {
         }
         tracedAccess(); // the query would wait for a silent host again
         return access.memory().once(key, query);
+    }
+
+    @Override
+    public void survey(List<Pending.Work<?>> queries) throws InterruptedException {
+        if (remembers
+                && isDistant()
+                && ReadScope.current().filter(ReadScope::remembers).isPresent()) {
+            tracedAccess(); // a refused login must not be repeated for each query
+            Survey.of(queries);
+        }
     }
 
     @Override

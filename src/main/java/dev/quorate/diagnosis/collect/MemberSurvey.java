@@ -1,0 +1,58 @@
+package dev.quorate.diagnosis.collect;
+
+import dev.quorate.adapter.remote.HostQueries;
+import dev.quorate.backup.schedule.ScheduleStatus;
+import dev.quorate.base.concurrent.Pending;
+import dev.quorate.change.kubernetes.ApiServers;
+import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.log.RecentErrors;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.start.CertificatesInUse;
+import dev.quorate.cluster.start.Listeners;
+import dev.quorate.cluster.start.StorageProblem;
+import dev.quorate.diagnosis.evidence.ExternalManagement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads together what the probes of a diagnosis will ask the host of a member one after another. A read that it lacks goes to the host. */
+final class MemberSurvey {
+
+    private MemberSurvey() {}
+
+    /**
+     * @param broken whether the member's files are examined
+     * @return the member
+     */
+    static NodeLayout of(NodeLayout layout, boolean broken) throws InterruptedException {
+        Node node = layout.node();
+        List<Pending.Work<?>> queries = new ArrayList<>(List.of(
+                () -> RecordCopies.on(node),
+                () -> ApiServers.isStoppedOn(layout),
+                () -> StorageProblem.of(node),
+                () -> node.services().logTail(node.service(), RecentErrors.LINES)));
+        if (broken) {
+            queries.addAll(ofStart(layout));
+        }
+        layout.host().survey(queries);
+        return layout;
+    }
+
+    private static List<Pending.Work<?>> ofStart(NodeLayout layout) throws InterruptedException {
+        Node node = layout.node();
+        List<Pending.Work<?>> queries = new ArrayList<>(List.of(
+                () -> Listeners.of(node.host()),
+                () -> node.services().limits(node.service()),
+                () -> node.programs().version(),
+                () -> node.files().list(node.dataDirectory()),
+                () -> node.files().list(node.data().resolve("snap")),
+                () -> new HostQueries(node.host()).isMountPoint(node.dataDirectory()),
+                () -> ScheduleStatus.of(layout),
+                () -> ExternalManagement.of(layout, Optional.empty()),
+                () -> RunProbe.ofAdoptedUnit(layout)));
+        CertificatesInUse.files(node)
+                .forEach(file -> queries.add(() -> node.files().stat(file)));
+        return queries;
+    }
+}
