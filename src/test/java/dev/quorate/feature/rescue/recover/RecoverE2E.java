@@ -1,5 +1,7 @@
 package dev.quorate.feature.rescue.recover;
 
+import dev.quorate.testing.hosts.SshTraffic;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.console.run.FakeStreams;
@@ -25,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("hosts")
 @Timeout(600)
 class RecoverE2E {
+
+    private static final long WRITTEN_BYTES = 4_000_000;
     @TempDir
     private Path builder;
 
@@ -212,6 +216,7 @@ class RecoverE2E {
         allowSsh(hosts);
         String login = form.equals("kubeadm") ? "--cacert ca.crt --cert peer.crt --key peer.key" : "";
         hosts.run("etcd2", "sh", "-c", "cd /etc/kubernetes/pki/etcd; /usr/local/bin/etcdctl put kept 1 " + login);
+        hosts.run("etcd2", "sh", "-c", "cd /etc/kubernetes/pki/etcd; for n in 1 2 3 4; do head -c %d /dev/urandom | /usr/local/bin/etcdctl put random$n %s || exit; done".formatted(WRITTEN_BYTES / 4, login));
         List.of("etcd1", "etcd3")
                 .forEach(lost -> hosts.run(lost, "sh", "-c", "systemctl disable --now etcd && rm -r /var/lib/etcd/*"));
 
@@ -231,17 +236,24 @@ class RecoverE2E {
         String repair = "recover --repair --hosts deploy@" + cluster.address(1);
         Questions operator =
                 new FakeStreams("").answering("no", "etcd").streams().questions();
-        assertThat(HostedCluster.console(stranger)
+SshTraffic declined = SshTraffic.of(cluster.hosts(), List.of("etcd1", "etcd2", "etcd3"), () -> assertThat(HostedCluster.console(stranger)
                         .asking(operator)
                         .commandFails(repair)
                         .errorText())
-                .contains("done: cluster adopt etcd", "declined: recover force-new-cluster");
-        assertThat(HostedCluster.console(stranger)
+                .contains("done: cluster adopt etcd", "declined: recover force-new-cluster"));
+SshTraffic repaired = SshTraffic.of(cluster.hosts(), List.of("etcd1", "etcd2", "etcd3"), () -> assertThat(HostedCluster.console(stranger)
                         .asking(operator)
                         .commandSucceeds(repair)
                         .errorText())
                 .contains("done: recover force-new-cluster")
-                .doesNotContain("cluster adopt");
+                .doesNotContain("cluster adopt"));
+
+        // Load changes how many reads share a request. The log and the database each contain what was written.
+        assertThat(List.of(declined.logins(), repaired.logins())).containsOnly(3L);
+        assertThat(declined.commands()).isBetween(1L, 230L);
+        assertThat(repaired.commands()).isBetween(1L, 560L);
+        assertThat(declined.bytes()).isLessThan(4 * WRITTEN_BYTES);
+        assertThat(repaired.bytes()).isBetween(WRITTEN_BYTES, 7 * WRITTEN_BYTES);
     }
 
     private static String advice(HostedCluster cluster, String... line) {
