@@ -2,6 +2,7 @@ package dev.quorate.change.up;
 
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.PlanSummary;
@@ -52,7 +53,7 @@ final class NewClusterSummary {
                                                 spec.tls().peers().word())))
                 .with(
                         Topic.CREATES,
-                        spec.service().onHosts()
+                        MemberRuntime.of(spec).site().hasSshHosts()
                                 ? spec.members().stream()
                                         .map(member -> onHost(spec, member))
                                         .toList()

@@ -47,7 +47,8 @@ record StopReasons(Map<String, String> unit, List<String> log, String mount) {
                         ? line.matches(noAddress)
                         : line.contains("mkdir ") && line.matches(NO_DIRECTORY))
                 .toList();
-        return failures.isEmpty() || !layout.spec().service().hasUnits()
+        return failures.isEmpty()
+                        || layout.runtime().definitions().texts(layout).isEmpty()
                 ? List.of()
                 : read(layout.node(), failures)
                         .atNextBoot(layout.spec().service().additions());

@@ -51,7 +51,9 @@ public record SshTraffic(long logins, long commands, long bytes) {
         long[] sums = new long[3];
         for (String name : names) {
             List<String> counted = hosts.run(name, "sh", "-c", END).lines().toList();
-            Arrays.setAll(sums, index -> sums[index] + Long.parseLong(counted.get(index).strip()));
+            Arrays.setAll(
+                    sums,
+                    index -> sums[index] + Long.parseLong(counted.get(index).strip()));
         }
         return new SshTraffic(sums[0], sums[1], sums[2]);
     }

@@ -33,8 +33,11 @@ final class ReadQueue {
             requests++;
             gathering = true;
             Daemons.start("ssh reads", () -> {
-                send(gather(runner.isDistant()), runner, elevation);
-                finish(runner, elevation);
+                try {
+                    send(gather(runner.isDistant()), runner, elevation);
+                } finally {
+                    finish(runner, elevation);
+                }
             });
         }
     }
@@ -71,7 +74,7 @@ final class ReadQueue {
             if (e.failure().exitCode() == ExitCode.ERROR) {
                 open.getFirst().fail(e);
             }
-        } catch (InterruptedException | RuntimeException e) {
+        } catch (InterruptedException e) {
             Tolerated.failure("read from " + runner.host(), e);
         } finally {
             open.forEach(QueuedRead::abandon);

@@ -1,7 +1,5 @@
 package dev.quorate.feature.rescue.recover;
 
-import dev.quorate.testing.hosts.SshTraffic;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.console.run.FakeStreams;
@@ -11,6 +9,7 @@ import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.PlanHashes;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.HostedCluster;
+import dev.quorate.testing.hosts.SshTraffic;
 import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecoverE2E {
 
     private static final long WRITTEN_BYTES = 4_000_000;
+
     @TempDir
     private Path builder;
 
@@ -216,7 +216,12 @@ class RecoverE2E {
         allowSsh(hosts);
         String login = form.equals("kubeadm") ? "--cacert ca.crt --cert peer.crt --key peer.key" : "";
         hosts.run("etcd2", "sh", "-c", "cd /etc/kubernetes/pki/etcd; /usr/local/bin/etcdctl put kept 1 " + login);
-        hosts.run("etcd2", "sh", "-c", "cd /etc/kubernetes/pki/etcd; for n in 1 2 3 4; do head -c %d /dev/urandom | /usr/local/bin/etcdctl put random$n %s || exit; done".formatted(WRITTEN_BYTES / 4, login));
+        hosts.run(
+                "etcd2",
+                "sh",
+                "-c",
+                "cd /etc/kubernetes/pki/etcd; for n in 1 2 3 4; do head -c %d /dev/urandom | /usr/local/bin/etcdctl put random$n %s || exit; done"
+                        .formatted(WRITTEN_BYTES / 4, login));
         List.of("etcd1", "etcd3")
                 .forEach(lost -> hosts.run(lost, "sh", "-c", "systemctl disable --now etcd && rm -r /var/lib/etcd/*"));
 
@@ -236,17 +241,23 @@ class RecoverE2E {
         String repair = "recover --repair --hosts deploy@" + cluster.address(1);
         Questions operator =
                 new FakeStreams("").answering("no", "etcd").streams().questions();
-SshTraffic declined = SshTraffic.of(cluster.hosts(), List.of("etcd1", "etcd2", "etcd3"), () -> assertThat(HostedCluster.console(stranger)
-                        .asking(operator)
-                        .commandFails(repair)
-                        .errorText())
-                .contains("done: cluster adopt etcd", "declined: recover force-new-cluster"));
-SshTraffic repaired = SshTraffic.of(cluster.hosts(), List.of("etcd1", "etcd2", "etcd3"), () -> assertThat(HostedCluster.console(stranger)
-                        .asking(operator)
-                        .commandSucceeds(repair)
-                        .errorText())
-                .contains("done: recover force-new-cluster")
-                .doesNotContain("cluster adopt"));
+        SshTraffic declined = SshTraffic.of(
+                cluster.hosts(),
+                List.of("etcd1", "etcd2", "etcd3"),
+                () -> assertThat(HostedCluster.console(stranger)
+                                .asking(operator)
+                                .commandFails(repair)
+                                .errorText())
+                        .contains("done: cluster adopt etcd", "declined: recover force-new-cluster"));
+        SshTraffic repaired = SshTraffic.of(
+                cluster.hosts(),
+                List.of("etcd1", "etcd2", "etcd3"),
+                () -> assertThat(HostedCluster.console(stranger)
+                                .asking(operator)
+                                .commandSucceeds(repair)
+                                .errorText())
+                        .contains("done: recover force-new-cluster")
+                        .doesNotContain("cluster adopt"));
 
         // Load changes how many reads share a request. The log and the database each contain what was written.
         assertThat(List.of(declined.logins(), repaired.logins())).containsOnly(3L);
