@@ -122,7 +122,8 @@ public record EvidenceCollector(
         try (Hosts open = hosts.open(cluster.spec())) {
             List<NodeLayout> layouts = cluster.layouts(member -> new ReadOnlyHost(open.of(member)));
             try (var asked = HostAnswers.ask(layouts, working, layout -> HostEvidence.of(layout, clock));
-                    var settings = HostAnswers.ask(layouts, working, SettingsProbe::onHost)) {
+                    var settings = HostAnswers.ask(
+                            layouts, working, layout -> SettingsProbe.onHost(MemberSurvey.ofSettings(layout)))) {
                 readings.beginOnHosts(layouts, asked);
                 EndpointAnswers endpoints = assessed.unknown().isPresent()
                                 && assessed.client().isEmpty()

@@ -187,7 +187,7 @@ public final class DataDirectories {
 
     /** What a database or a snapshot says, without a check of all its pages; empty if it is missing or damaged. */
     public Optional<MemberDatabase> database(Path file) throws InterruptedException {
-        return files.once(List.of(Query.DATABASE, file), List.of(), () -> readDatabase(file));
+        return files.once(List.of(Query.DATABASE, file), List.of(file.resolveSibling("")), () -> readDatabase(file));
     }
 
     private Optional<MemberDatabase> readDatabase(Path file) throws InterruptedException {
