@@ -27,8 +27,8 @@ record CompactionGuard(Connections connections, Sessions sessions, UndoJournal j
             return; // etcd refuses, or there is no history before it
         }
         String history = revision == now.revision()
-                ? "All history of %s will be removed for good.".formatted(session.shownName())
-                : "The history of %s before revision %d (of %d) will be removed for good."
+                ? "All history of %s will be removed permanently.".formatted(session.shownName())
+                : "The history of %s before revision %d (of %d) will be removed permanently."
                         .formatted(session.shownName(), revision, now.revision());
         String undo = endsUndo(now.clusterId(), revision)
                 ? " Your last write can then not be undone with kv revert --last."

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover;
 
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
@@ -139,7 +140,7 @@ final class RepairScreen {
             return Report.of("The repair was interrupted, so the state of %s is unknown."
                             .formatted(last.evidence().cluster()))
                     .append(runs(result))
-                    .next("run this command again");
+                    .next(Hint.AGAIN.text());
         }
         var report = new DiagnosisReport(last);
         Report ending = Report.of(verdict(result)).append(isShown(last) ? Report.empty() : report.facts());
