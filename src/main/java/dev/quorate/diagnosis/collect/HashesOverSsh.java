@@ -63,7 +63,7 @@ final class HashesOverSsh {
 
     private static MemberHashes withLearners(MemberHashes voters, ClusterState state) {
         List<UncomparedMember> learners = state.members().stream()
-                .filter(member -> !member.votes())
+                .filter(member -> !member.votes() && member.member().started())
                 .map(member -> new UncomparedMember(
                         member.name(), UncomparedMember.Reason.LEARNER, "a learner does not report its hash"))
                 .toList();
