@@ -111,9 +111,12 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
             if (e.failure().refusal() != Refusal.COMPACTED || !invocation.get(LAST)) {
                 throw e;
             }
-            throw e.describedAs(e.failure()
-                    .withWhat("the last write cannot be undone, because a compaction has removed the old values")
-                    .withHint("restore them from a backup: run snapshot list, and then snapshot put-back FILE KEY"));
+            throw e.describedAs(
+                    e.failure()
+                            .withWhat("the last write cannot be undone: "
+                                    + e.failure().what())
+                            .withHint(
+                                    "restore the old values from a backup: run snapshot list, and then snapshot put-back FILE KEY"));
         }
     }
 
