@@ -47,7 +47,6 @@ class RecommendedSettingsIT {
             Map.entry("host-whitelist", ADDRESS),
             Map.entry("tls-min-version", "TLS1.2"),
             Map.entry("tls-max-version", "TLS1.3"),
-            Map.entry("v2-deprecation", "write-only"),
             Map.entry("log-outputs", "stderr"));
 
     @TempDir

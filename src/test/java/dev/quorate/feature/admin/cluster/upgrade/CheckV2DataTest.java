@@ -59,6 +59,7 @@ class CheckV2DataTest {
                         StepState.Blocked.class,
                         blocked -> assertThat(blocked.reason())
                                 .isEqualTo("the member has v2 API data, and etcd 3.6 does not start with such data"));
+        assertThat(check("").inspect().toString()).contains("snapshot-count=1").doesNotContain("v2-deprecation");
         try (var left = Files.list(directory)) {
             assertThat(left).containsExactlyInAnyOrder(data, tool);
         }
