@@ -69,6 +69,7 @@ public record ProcessSettings(List<String> arguments, Map<String, String> variab
                 entries.addAll(unknown(key, key + " in " + file, value));
             }
         });
+        entries.addAll(SettingDefaults.withConfigurationFile(found.settings(), version));
         return entries;
     }
 

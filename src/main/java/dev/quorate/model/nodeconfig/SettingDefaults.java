@@ -32,4 +32,12 @@ public final class SettingDefaults {
                     case TEXT, LIST, GATES, SECTION -> List.of("", "0", "false");
                 });
     }
+
+    /** The defaults that differ because etcd reads {@code written} from YAML. In 3.4, only the flag turns the gateway on by default (etcd#12093). */
+    static List<SettingEntry> withConfigurationFile(NodeSettings written, EtcdVersion version) {
+        Setting gateway = Setting.ENABLE_GRPC_GATEWAY;
+        return version.minorVersion().equals("3.4") && written.get(gateway).isEmpty()
+                ? List.of(SettingEntry.inEffect(gateway.flag(), "default with --config-file", "false"))
+                : List.of();
+    }
 }

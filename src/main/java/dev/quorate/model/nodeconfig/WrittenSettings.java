@@ -32,12 +32,15 @@ public record WrittenSettings(MemberTexts texts, EtcdVersion version) {
     public List<SettingEntry> effective() {
         List<SettingEntry> written = literals();
         List<SettingEntry> entries = new ArrayList<>();
-        for (SettingEntry entry :
-                ProcessSettings.entries(texts.settings(Optional.of(version)).settings(), _ -> "its files")) {
+        FoundSettings found = texts.settings(Optional.of(version));
+        for (SettingEntry entry : ProcessSettings.entries(found.settings(), _ -> "its files")) {
             entries.add(written.reversed().stream()
                     .filter(literal -> literal.setting().equals(entry.setting()) && literal.sameValue(entry.value()))
                     .findFirst()
                     .orElse(entry));
+        }
+        if (found.form() == ConfigurationForm.YAML_FILE) {
+            entries.addAll(SettingDefaults.withConfigurationFile(found.settings(), version));
         }
         Map<String, SettingEntry> last = new TreeMap<>();
         written.stream()

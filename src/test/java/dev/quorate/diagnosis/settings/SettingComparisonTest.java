@@ -57,6 +57,16 @@ class SettingComparisonTest {
                         .toList();
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, name: a, false", "4, enable-grpc-gateway: true, true", "5, name: a, true"})
+    void aConfigurationFileTurnsTheGatewayOffOnlyInEtcd34(int minor, String yaml, String enabled) {
+        var version = new EtcdVersion(3, minor, 23);
+        var process = new ProcessSettings(List.of("--config-file=/etc/etcd.yml"), Map.of(), version);
+
+        assertThat(member("a", version).with(process.entriesOfFile(yaml)).effective("enable-grpc-gateway"))
+                .hasValueSatisfying(entry -> assertThat(entry.value()).isEqualTo(enabled));
+    }
+
     @Test
     void aSettingInASectionOfYamlCountsAsWritten() {
         MemberTexts texts = new MemberTexts(new UnitName("etcd", Optional.of("host")), List.of(UNIT), Map.of())
