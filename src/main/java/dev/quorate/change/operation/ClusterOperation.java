@@ -1,5 +1,6 @@
 package dev.quorate.change.operation;
 
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.runner.OperationRunner;
@@ -127,6 +128,11 @@ public interface ClusterOperation {
      * @param cluster without access to the hosts
      */
     default List<ClientChange> clientChanges(OperationContext cluster) {
+        return List.of();
+    }
+
+    /** The versions of etcd that its command may give to members of a running cluster. Not every client works with every version. */
+    default List<EtcdVersion> installs(OperationContext cluster) {
         return List.of();
     }
 

@@ -10,7 +10,6 @@ import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.recovery.clients.ApplicationData;
-import dev.quorate.change.recovery.clients.SavedSettings;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
@@ -384,8 +383,7 @@ public final class Recovery {
         List<String> left = new ArrayList<>(aboutKubernetes(contents));
         new ClientAdvice(data, contents, apiServers.names()).lines().forEach(line -> left.add(hints.in(line)));
         left.addAll(aboutExcluded(cluster));
-        var saved = new SavedSettings(cluster.clusterDirectory(), record().token());
-        contents.ifPresent(known -> left.addAll(known.aboutPatroniAfter(record().pauses(), saved)));
+        contents.ifPresent(known -> left.addAll(clients.aboutPatroni(known, cluster, record())));
         tellWhatIsLeft(invocation, left);
         RecoveryRecord.delete(cluster.clusterDirectory());
     }

@@ -10,12 +10,14 @@ import dev.quorate.change.recovery.clients.PausedInput;
 import dev.quorate.change.recovery.clients.PresentState;
 import dev.quorate.change.recovery.clients.SavedSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.TlsMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -32,6 +34,7 @@ final class RecoveryClients {
     private @Nullable List<String> warnings;
     private boolean confirmed;
     private boolean begun;
+    private PresentState before = PresentState.UNKNOWN;
     private Runnable saveSettings = () -> {};
 
     synchronized ApplicationData contents(SnapshotFile file) {
@@ -58,8 +61,22 @@ final class RecoveryClients {
     }
 
     /** What is left to do for Patroni, as far as {@link #inPlace(Node)} has found it. */
-    List<String> afterInPlace() {
-        return inPlace.map(data -> data.aboutPatroniAfter(false)).orElse(List.of());
+    List<String> afterInPlace(KnownCluster cluster) {
+        return inPlace.map(data -> data.aboutPatroniAfter(false, flags(cluster, data)))
+                .orElse(List.of());
+    }
+
+    /** What is left to do for the Patroni clusters in {@code data}. */
+    List<String> aboutPatroni(ApplicationData data, KnownCluster cluster, RecoveryRecord record) {
+        var saved = new SavedSettings(cluster.clusterDirectory(), record.token());
+        return data.aboutPatroniAfter(record.pauses(), saved, before, flags(cluster, data));
+    }
+
+    /** With which a printed command reaches the cluster when it has {@code data}. */
+    private static String flags(KnownCluster cluster, ApplicationData data) {
+        boolean needsPassword =
+                data.cluster().authentication() && cluster.spec().tls().clients() != TlsMode.MUTUAL;
+        return " --cluster " + cluster.name() + (needsPassword ? " --user root" : "");
     }
 
     private PauseFiles files(ClusterDirectory cluster, RecoveryRecord record) {
@@ -88,6 +105,7 @@ final class RecoveryClients {
             OperationContext context, List<Node> nodes, Optional<ApplicationData> restored, RecoveryRecord record)
             throws InterruptedException {
         PresentState present = PresentState.of(nodes, context::etcd, restored);
+        before = present;
         var saved = new SavedSettings(context.clusterDirectory(), record.token());
         saveSettings = () -> restored.ifPresent(data -> saved.save(data, present));
         if (begun) {

@@ -130,7 +130,7 @@ public record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) 
                 Stream.of(
                                 recovery.aboutKubernetes(recovery.clients().inPlace()),
                                 recovery.aboutExcluded(cluster),
-                                recovery.clients().afterInPlace())
+                                recovery.clients().afterInPlace(cluster))
                         .flatMap(List::stream)
                         .toList());
         RecoveryRecord.delete(cluster.clusterDirectory());

@@ -6,6 +6,7 @@ import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.PointInTime;
+import dev.quorate.change.clients.PatroniNotice;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.recovery.clients.ApplicationData;
@@ -154,8 +155,13 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
                 : recovery.clients()
                         .present(context, OperationContext.nodes(context.reached()), data, recovery.record());
         present.kubernetes().ifPresent(now -> recovery.otherApiServers().askOnly(now.apiServers()));
-        return new ClientWarnings(data, users, present, recovery.record().pauses())
-                .forNewCluster(recovery.apiServers());
+        List<String> lines = new ArrayList<>(
+                new ClientWarnings(data, users, present, recovery.record().pauses())
+                        .forNewCluster(recovery.apiServers()));
+        PatroniNotice.lockout(context, List.of(context.spec().etcd().version()))
+                .flatMap(lockout -> data.map(known -> known.aboutPatroniVersions(lockout, present)))
+                .ifPresent(lines::addAll);
+        return lines;
     }
 
     /** @throws OperatorException if the snapshot is from a newer minor version: etcd {@code version} would not start with it */

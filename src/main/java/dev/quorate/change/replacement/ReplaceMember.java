@@ -1,5 +1,6 @@
 package dev.quorate.change.replacement;
 
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adoption.CheckCertificates;
 import dev.quorate.change.identity.CheckHostIdentity;
 import dev.quorate.change.membership.FenceMember;
@@ -91,6 +92,11 @@ public record ReplaceMember(
         return old.address().equals(member.address())
                 ? cluster
                 : cluster.with(text -> text.withAddress(member.name(), old.address()));
+    }
+
+    @Override
+    public List<EtcdVersion> installs(OperationContext cluster) {
+        return List.of(cluster.spec().etcd().version());
     }
 
     @Override

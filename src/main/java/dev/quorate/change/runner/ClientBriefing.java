@@ -2,6 +2,7 @@ package dev.quorate.change.runner;
 
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.change.clients.ClientStages;
+import dev.quorate.change.clients.PatroniNotice;
 import dev.quorate.change.journal.RollingFlags;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
@@ -30,6 +31,7 @@ final class ClientBriefing {
     private final List<ClientChange> changes;
     private final ClusterOperation operation;
     private List<ClientNotice> shown = List.of();
+    private boolean taken;
 
     /** @param cluster without access to the hosts */
     ClientBriefing(Invocation invocation, OperationContext cluster, ClusterOperation operation, ClusterHosts hosts) {
@@ -62,7 +64,16 @@ final class ClientBriefing {
 
     /** The notices, which the caller must show. Later calls return none. */
     List<String> take() {
-        if (!shown.isEmpty() || changes.isEmpty()) {
+        if (taken || cluster.cluster().isNew()) {
+            return List.of();
+        }
+        taken = true;
+        return Stream.concat(PatroniNotice.of(cluster, operation.installs(cluster)).stream(), aboutChanges().stream())
+                .toList();
+    }
+
+    private List<String> aboutChanges() {
+        if (changes.isEmpty()) {
             return List.of();
         }
         ApplicationSurvey applications = ClientStages.applications(cluster);

@@ -1,5 +1,6 @@
 package dev.quorate.change.tls;
 
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
@@ -92,6 +93,11 @@ public record TurnOnTls(ClusterUp up, Reconnection reconnection) implements Clus
         }
         new TlsRequirements(cluster.cluster(), change).require();
         return stages.forward();
+    }
+
+    @Override
+    public List<EtcdVersion> installs(OperationContext cluster) {
+        return List.of(cluster.spec().etcd().version());
     }
 
     @Override

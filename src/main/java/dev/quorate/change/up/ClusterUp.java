@@ -1,5 +1,6 @@
 package dev.quorate.change.up;
 
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.change.clients.ClientStages;
 import dev.quorate.change.membership.FenceMember;
 import dev.quorate.change.membership.JoinStages;
@@ -178,6 +179,11 @@ public record ClusterUp(List<NodeSpec> added, PlanOptions options, Ending ending
                 .filter(ClientChange::endsOldAccess)
                 .map(change -> ClientStages.beforeLastRemoval(cluster, change, stages.moveMembers()))
                 .orElseGet(stages::moveMembers);
+    }
+
+    @Override
+    public List<EtcdVersion> installs(OperationContext cluster) {
+        return options.recovering() ? List.of() : List.of(cluster.spec().etcd().version());
     }
 
     @Override

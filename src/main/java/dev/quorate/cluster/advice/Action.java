@@ -219,7 +219,8 @@ public enum Action {
                     + " transactions. Start etcd on {members} with the usual settings, then restart the clients that watch keys, hold"
                     + " locks or log in with a password. Before you start Patroni, pause it with 'patronictl edit-config SCOPE --set"
                     + " pause=true --force' and delete its key failover. Correct its outdated settings, above all"
-                    + " standby_cluster and slots; resume it only when the most advanced node is the primary"),
+                    + " standby_cluster and slots, and put the system identifier that pg_controldata shows into its key initialize;"
+                    + " resume it only when the most advanced node is the primary"),
     VERIFY_REPAIR(onEither("recover"), "checks that the cluster is healthy"),
     DELETE_K3S_NODE(
             "delete the node, which removes {members} from etcd; if 'member list' still shows it, or a join fails with 'duplicate node name found', run 'member remove' for it; {loss}",

@@ -31,6 +31,8 @@ public enum CheckInput {
     V2_KEYS,
     /** The keys from which applications are recognized. */
     KEYS,
+    /** The versions of Patroni's nodes, where they matter. */
+    PATRONI_VERSIONS,
     LOGS,
     HOST,
     CLOCK,
@@ -80,6 +82,7 @@ public enum CheckInput {
                         : List.of(CheckGap.unknown("", "the leases cannot be listed"));
             case V2_KEYS -> v2Keys(cluster);
             case KEYS -> keys(cluster);
+            case PATRONI_VERSIONS -> PatroniVersionCheck.gaps(cluster);
             case LOGS -> logs(cluster);
             case DATA_FILES ->
                 hosts(cluster, host -> host.strayFiles().failure().isEmpty(), "data directory cannot be listed");

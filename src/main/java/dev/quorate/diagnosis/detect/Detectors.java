@@ -14,6 +14,7 @@ import static dev.quorate.diagnosis.check.CheckInput.MEMBERS;
 import static dev.quorate.diagnosis.check.CheckInput.METRICS;
 import static dev.quorate.diagnosis.check.CheckInput.OWN_MEMBER_LIST;
 import static dev.quorate.diagnosis.check.CheckInput.PATHS;
+import static dev.quorate.diagnosis.check.CheckInput.PATRONI_VERSIONS;
 import static dev.quorate.diagnosis.check.CheckInput.PEERS;
 import static dev.quorate.diagnosis.check.CheckInput.QUOTA;
 import static dev.quorate.diagnosis.check.CheckInput.READINESS;
@@ -37,6 +38,7 @@ import dev.quorate.diagnosis.check.ExaminedCluster;
 import dev.quorate.diagnosis.check.HostChecks;
 import dev.quorate.diagnosis.check.MemberChecks;
 import dev.quorate.diagnosis.check.MetricChecks;
+import dev.quorate.diagnosis.check.PatroniVersionCheck;
 import dev.quorate.diagnosis.check.ReleaseChecks;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.reading.MemberReadings;
@@ -201,6 +203,7 @@ public final class Detectors {
                     HOST),
             check("refused-clients", "clients", SHOWN, ClientChecks::refusedClients, LOGS),
             check("patroni-paused", "applications", SHOWN, ClientChecks::pausedPatroni, KEYS),
+            check("patroni-version", "applications", SHOWN, PatroniVersionCheck::check, KEYS, PATRONI_VERSIONS),
             check("client-no-tls", "TLS", SHOWN, ClientChecks::clientTls, MEMBERS),
             check("peer-no-tls", "TLS", SHOWN, ClientChecks::peerTls, MEMBERS),
             check("known-bug", "versions", SHOWN, ReleaseChecks::advisory, STATUS),

@@ -83,4 +83,10 @@ public record ApplicationSurvey(List<SeenApplication> applications, Optional<Str
                                 : Optional.of(
                                         "only a sample of the keys was examined, so an application with an unusual prefix may be missing"));
     }
+
+    public List<SeenApplication> patroni() {
+        return applications.stream()
+                .filter(seen -> seen.application() == Application.PATRONI)
+                .toList();
+    }
 }

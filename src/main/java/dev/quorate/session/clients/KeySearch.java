@@ -9,6 +9,7 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.model.application.Application;
 import dev.quorate.model.application.ApplicationFinder;
 import dev.quorate.model.application.FoundApplication;
+import dev.quorate.model.application.PatroniMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +105,12 @@ final class KeySearch {
         List<FoundApplication> found = finder.found();
         List<SeenApplication> applications = new ArrayList<>();
         for (FoundApplication each : found) {
-            applications.add(SeenApplication.of(withRole(each, found), leasedKeys(each), configuration(each)));
+            List<KeyValue> sessions = sessions(each);
+            long leased = sessions.stream().filter(key -> key.lease() != 0).count();
+            List<PatroniMember> nodes = each.application() == Application.PATRONI
+                    ? sessions.stream().map(PatroniMember::of).toList()
+                    : List.of();
+            applications.add(SeenApplication.of(withRole(each, found), leased, configuration(each), nodes));
         }
         return applications;
     }
@@ -122,10 +128,10 @@ final class KeySearch {
     }
 
     /** Reads the values too, because etcd 3.7 omits the leases if only keys are requested. */
-    private long leasedKeys(FoundApplication found) {
+    private List<KeyValue> sessions(FoundApplication found) {
         Bytes prefix = Bytes.of(found.prefix() + found.application().keys().sessions());
         RangeRequest request = RangeRequest.of(KeyRange.prefix(prefix)).withLimit(KEYS_OF_AN_APPLICATION);
-        return read(request).stream().filter(key -> key.lease() != 0).count();
+        return read(request);
     }
 
     private String configuration(FoundApplication found) {

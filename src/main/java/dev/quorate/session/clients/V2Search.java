@@ -57,7 +57,8 @@ final class V2Search {
                 .map(found -> SeenApplication.of(
                         found,
                         node(found, "members").get("nodes").items().size(),
-                        node(found, "config").text("value")))
+                        node(found, "config").text("value"),
+                        List.of()))
                 .toList();
     }
 

@@ -58,7 +58,11 @@ class AddressChangeTest {
     @Test
     void waitsForARunningPatroniOnlyBeforeTheLastOldAddressGoes() throws InterruptedException {
         var patroni = new SeenApplication(
-                new FoundApplication(Application.PATRONI, "/service/main/"), 2, Duration.ofSeconds(20), false);
+                new FoundApplication(Application.PATRONI, "/service/main/"),
+                2,
+                Duration.ofSeconds(20),
+                false,
+                List.of());
         var survey = new ApplicationSurvey(List.of(patroni), Optional.empty(), true);
         List<String> before = List.of("https://c:2379", "https://b:2379");
         List<String> after = List.of("https://c:2379", "https://d:2379");

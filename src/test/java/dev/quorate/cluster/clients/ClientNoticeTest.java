@@ -20,7 +20,7 @@ class ClientNoticeTest {
     private static final ClientChange SERVER_ONLY = new SchemeChange(URLS, Optional.of(Path.of("ca.crt")), false);
 
     private static String notice(ClientChange change, Application application) {
-        var seen = new SeenApplication(new FoundApplication(application, "/a/"), 0, Duration.ZERO, false);
+        var seen = new SeenApplication(new FoundApplication(application, "/a/"), 0, Duration.ZERO, false, List.of());
         return String.join(
                 "\n", new ClientNotice(change, new ApplicationSurvey(List.of(seen), Optional.empty(), true)).lines());
     }

@@ -7,6 +7,8 @@ import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.model.application.Application;
+import dev.quorate.model.application.PatroniLockout;
+import dev.quorate.model.application.PatroniMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,13 +94,33 @@ public final class ApplicationData {
         return new PatroniAdvice(patroni, pauses).before();
     }
 
-    /** @param pauses whether the recovery has paused Patroni */
-    public List<String> aboutPatroniAfter(boolean pauses) {
-        return new PatroniAdvice(patroni, pauses).after(_ -> Optional.empty());
+    /** For the plan of a restore, which can bring authentication back, or bring the data to a newer etcd. */
+    public List<String> aboutPatroniVersions(PatroniLockout members, PresentState present) {
+        PatroniLockout lockout = members.withAuthentication(Optional.of(cluster.authentication()));
+        List<String> lines = new ArrayList<>();
+        for (PatroniScope scope : patroni) {
+            List<PatroniMember> nodes = scope.members().stream()
+                    .map(key -> PatroniMember.of(present.counterpart(key).orElse(key)))
+                    .toList();
+            lockout.warning("Patroni (%s, as last seen)".formatted(scope.shown()), nodes)
+                    .ifPresent(lines::add);
+        }
+        return lines;
     }
 
-    /** For a recovery that may have saved the settings that Patroni had before it. */
-    public List<String> aboutPatroniAfter(boolean pauses, SavedSettings saved) {
-        return new PatroniAdvice(patroni, pauses).after(saved::find);
+    /** For a recovery that knows nothing of the state before it. */
+    public List<String> aboutPatroniAfter(boolean pauses, String flags) {
+        var ids = new SystemIdAdvice(patroni, PresentState.UNKNOWN::systemId);
+        return new PatroniAdvice(patroni, pauses).after(_ -> Optional.empty(), ids.corrections(flags));
+    }
+
+    /**
+     * @param pauses whether the recovery has paused Patroni
+     * @param before what the cluster had, as far as this command has seen it
+     * @param flags with which a command reaches the cluster, each after a space
+     */
+    public List<String> aboutPatroniAfter(boolean pauses, SavedSettings saved, PresentState before, String flags) {
+        var ids = new SystemIdAdvice(patroni, scope -> saved.systemId(scope).or(() -> before.systemId(scope)));
+        return new PatroniAdvice(patroni, pauses).after(saved::find, ids.corrections(flags));
     }
 }

@@ -16,6 +16,7 @@ import dev.quorate.format.store.StoredRevisions;
 import dev.quorate.model.application.Application;
 import dev.quorate.model.application.ApplicationFinder;
 import dev.quorate.model.application.FoundApplication;
+import dev.quorate.model.application.PatroniSystemId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects {@link ApplicationData} in one walk of a database, without keeping the names of all keys. */
@@ -106,6 +108,12 @@ final class ApplicationKeys extends KeyChangeVisitor {
     }
 
     private List<PatroniScope> scopes(List<FoundApplication> candidates) throws IOException, DamagedException {
+        String directory = Application.PATRONI.keys().sessions();
+        Map<String, List<Bytes>> nodes = kept.keySet().stream()
+                .filter(key -> key.word().contains(directory))
+                .sorted()
+                .collect(Collectors.groupingBy(
+                        key -> key.word().substring(0, key.word().lastIndexOf(directory))));
         List<PatroniScope> scopes = new ArrayList<>();
         for (FoundApplication each : candidates) {
             if (each.application() == Application.PATRONI) {
@@ -114,7 +122,9 @@ final class ApplicationKeys extends KeyChangeVisitor {
                         prefix,
                         value(Bytes.of(prefix + PatroniScope.CONFIG)),
                         value(Bytes.of(prefix + PatroniScope.FAILOVER)),
-                        value(Bytes.of(prefix + PatroniScope.LEADER))));
+                        value(Bytes.of(prefix + PatroniScope.LEADER)),
+                        value(Bytes.of(prefix + PatroniSystemId.KEY)),
+                        values(nodes.getOrDefault(prefix, List.of()))));
             }
         }
         return scopes;

@@ -32,7 +32,8 @@ public record ClientWarnings(
 
     private static String ifPatroni(boolean pauses) {
         return PatroniAdvice.ifFound(pauses)
-                + " Its settings go back in time too, so first copy its file patroni.dynamic.json.";
+                + " Its settings go back in time too, so first copy its file patroni.dynamic.json."
+                + " Afterwards, its key initialize must have the system identifier that pg_controldata shows.";
     }
 
     /**
@@ -54,6 +55,7 @@ public record ClientWarnings(
         lines.addAll(data.leased().aboutLocks(Optional.empty()));
         lines.addAll(data.aboutPatroniBefore(false));
         lines.addAll(PatroniSettingsWarnings.of(data.patroni(), PresentState.UNKNOWN));
+        lines.addAll(new SystemIdAdvice(data.patroni(), PresentState.UNKNOWN::systemId).corrections(""));
         return lines;
     }
 
@@ -78,6 +80,7 @@ public record ClientWarnings(
             lines.addAll(data.get().describe(present));
             lines.addAll(data.get().aboutPatroniBefore(pauses));
             lines.addAll(PatroniSettingsWarnings.of(data.get().patroni(), present));
+            lines.addAll(new SystemIdAdvice(data.get().patroni(), present::systemId).before());
         } else {
             lines.add(pauses ? UNREAD : UNREAD + " Stop them first.");
             lines.add(ifPatroni(pauses));

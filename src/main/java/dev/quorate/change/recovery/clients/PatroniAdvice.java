@@ -67,8 +67,9 @@ record PatroniAdvice(List<PatroniScope> scopes, boolean pauses) {
      * What is left to do when etcd serves again.
      *
      * @param saved the file with the settings from before the recovery, if they are known to differ
+     * @param corrections of other keys than the settings
      */
-    List<String> after(Function<PatroniScope, Optional<Path>> saved) {
+    List<String> after(Function<PatroniScope, Optional<Path>> saved, List<String> corrections) {
         List<String> lines = new ArrayList<>();
         if (!paused().isEmpty()) {
             lines.add("Patroni (%s) is paused, and does not fail over until you resume it.".formatted(names(paused())));
@@ -83,6 +84,7 @@ record PatroniAdvice(List<PatroniScope> scopes, boolean pauses) {
                     .collect(Collectors.joining(", ", ", with each of ", " as SCOPE"));
             lines.add("To resume Patroni%s:".formatted(scopes.size() == 1 ? "" : each));
             lines.addAll(firstStep(saved));
+            corrections.forEach(line -> lines.add("   " + line));
             lines.addAll(otherSteps(arguments(scopes)));
         }
         return lines;

@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.application.Application;
 import dev.quorate.model.application.PatroniConfig;
+import dev.quorate.model.application.PatroniSystemId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,13 @@ import java.util.stream.Stream;
  *
  * @param prefix {@code /NAMESPACE/SCOPE/} or {@code /NAMESPACE/SCOPE/GROUP/}
  */
-record PatroniScope(String prefix, Optional<KeyValue> config, Optional<KeyValue> failover, Optional<KeyValue> leader) {
+record PatroniScope(
+        String prefix,
+        Optional<KeyValue> config,
+        Optional<KeyValue> failover,
+        Optional<KeyValue> leader,
+        Optional<KeyValue> initialize,
+        List<KeyValue> members) {
 
     static final String CONFIG = "config";
     static final String FAILOVER = "failover";
@@ -24,7 +31,19 @@ record PatroniScope(String prefix, Optional<KeyValue> config, Optional<KeyValue>
 
     /** Whether {@code key} could be one of those that decide. */
     static boolean mayNeed(String key) {
-        return key.endsWith("/" + CONFIG) || key.endsWith("/" + FAILOVER) || key.endsWith("/" + LEADER);
+        return key.endsWith("/" + CONFIG)
+                || key.endsWith("/" + FAILOVER)
+                || key.endsWith("/" + LEADER)
+                || key.endsWith("/" + PatroniSystemId.KEY);
+    }
+
+    /** The keys that are compared with the present ones. */
+    Stream<KeyValue> compared() {
+        return Stream.concat(Stream.concat(config.stream(), initialize.stream()), members.stream());
+    }
+
+    Optional<PatroniSystemId> systemId() {
+        return initialize.flatMap(PatroniSystemId::of);
     }
 
     boolean hasUsualSettings() {

@@ -17,6 +17,7 @@ import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.model.application.PatroniChanges;
 import dev.quorate.model.application.PatroniConfig;
+import dev.quorate.model.application.PatroniSystemId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -61,8 +62,7 @@ public record PresentState(
                         .thenComparingLong(each -> each.database().cluster().consistentIndex()));
         List<Bytes> names = restored.stream()
                 .flatMap(data -> Stream.concat(
-                        data.leased().sample().stream(),
-                        data.patroni().stream().flatMap(scope -> scope.config().stream())))
+                        data.leased().sample().stream(), data.patroni().stream().flatMap(PatroniScope::compared)))
                 .map(KeyValue::key)
                 .distinct()
                 .toList();
@@ -98,16 +98,31 @@ public record PresentState(
         }
     }
 
-    /** Empty if either settings are not known. A key that is older than the restored one does not count as the present one. */
+    /** Empty if either settings are not known. */
     Optional<PatroniChanges> changes(PatroniScope scope) {
-        if (!ofMajority || scope.settings().isEmpty()) {
+        if (scope.settings().isEmpty()) {
             return Optional.empty();
         }
-        KeyValue restored = scope.config().orElseThrow();
-        return keys.map(all -> all.get(restored.key()))
-                .filter(now -> now.modRevision() >= restored.modRevision())
+        return scope.config()
+                .flatMap(this::counterpart)
                 .flatMap(now -> PatroniConfig.parse(now.value().unsafeArray()))
                 .map(now -> new PatroniChanges(now, scope.settings().orElseThrow()));
+    }
+
+    /** Empty if it is not known. An unchanged ID proves nothing during a pause, because an earlier restore may have left it uncorrected. */
+    Optional<PatroniSystemId> systemId(PatroniScope scope) {
+        boolean enforced =
+                changes(scope).filter(changes -> !changes.present().paused()).isPresent();
+        return scope.initialize()
+                .flatMap(this::counterpart)
+                .flatMap(PatroniSystemId::of)
+                .filter(now -> enforced || scope.systemId().filter(now::equals).isEmpty());
+    }
+
+    /** A key that is older than the restored one does not count as the present one. */
+    Optional<KeyValue> counterpart(KeyValue restored) {
+        return keys.map(all -> all.get(restored.key()))
+                .filter(now -> ofMajority && now.modRevision() >= restored.modRevision());
     }
 
     private static Optional<Member> member(Node node) throws InterruptedException {

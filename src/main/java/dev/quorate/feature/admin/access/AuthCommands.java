@@ -63,6 +63,7 @@ record AuthCommands(Connections connections, AuthGuard guard, AuthGuard.Notice n
         } else if ((invocation.interactive() || invocation.get(VERIFY_LOGIN)) && !invocation.dryRun()) {
             guard.enableOnTrial(invocation, invocation.get(CONFIRM_WITHIN), notice);
         } else {
+            notice.show(invocation);
             RootUser.giveRole(access);
             access.enable();
         }

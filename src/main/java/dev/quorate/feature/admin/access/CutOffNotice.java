@@ -17,10 +17,14 @@ import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.Visible;
+import dev.quorate.model.application.PatroniLockout;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRevocations;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.session.clients.ApplicationSurvey;
+import dev.quorate.session.clients.SeenApplication;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -42,7 +46,7 @@ record CutOffNotice(SharedServices shared) {
         if (!isShown(invocation) || !mayLogIn(user)) {
             return;
         }
-        show(invocation, clients -> clients.applicationsOf(user), Optional.of(user));
+        show(invocation, survey(), clients -> clients.applicationsOf(user), Optional.of(user));
         invocation.note(
                 ("Every client that logs in with the present password of %s will be refused. To avoid that, press"
                                 + " Ctrl-C, add a second user with the same roles, move the clients to it, and delete %1$s.")
@@ -56,6 +60,7 @@ record CutOffNotice(SharedServices shared) {
         }
         show(
                 invocation,
+                survey(),
                 clients -> {
                     List<String> lines = new ArrayList<>(clients.applicationsOf(user));
                     clients.certificatesOf(user).ifPresent(lines::add);
@@ -70,10 +75,52 @@ record CutOffNotice(SharedServices shared) {
         }
     }
 
+    /** A script is told of a Patroni that is too old as well, because nothing fails until that is restarted. */
     void beforeEnabling(Invocation invocation) throws InterruptedException {
-        if (isShown(invocation)) {
-            show(invocation, LoginClients::unprepared, Optional.empty());
+        if (EtcdctlMode.isOn(shared.environment())) {
+            return;
         }
+        ApplicationSurvey survey = survey();
+        if (invocation.interactive()) {
+            show(invocation, survey, LoginClients::unprepared, Optional.empty());
+        }
+        if (!survey.patroni().isEmpty()) {
+            aboutPatroni(survey.patroni()).forEach(line -> invocation.note("warning: " + line));
+        }
+    }
+
+    private List<String> aboutPatroni(List<SeenApplication> patroni) throws InterruptedException {
+        try {
+            ClusterState state = ClusterProbe.require(
+                    shared.connections().client(),
+                    shared.connections().settings().timeouts());
+            Optional<Boolean> certificates = PatroniLockout.certificates(
+                    state.listed().stream()
+                            .flatMap(member -> member.clientUrls().stream())
+                            .toList(),
+                    requiresCertificates());
+            return state.versions().keySet().stream()
+                    .map(version -> new PatroniLockout(version, Optional.of(true), certificates))
+                    .filter(PatroniLockout::isPossible)
+                    .limit(1)
+                    .flatMap(lockout ->
+                            patroni.stream().flatMap(seen -> lockout.warning(seen.described(), seen.nodes()).stream()))
+                    .toList();
+        } catch (OperatorException e) {
+            return List.of("it is unknown whether Patroni is too old for this etcd with authentication: "
+                    + e.failure().what());
+        }
+    }
+
+    /** Empty if that is not known. */
+    private Optional<Boolean> requiresCertificates() {
+        return shared.connections().settings().tls().certificate().isEmpty()
+                ? Optional.of(false)
+                : cluster().map(known -> known.spec().tls().clients() == TlsMode.MUTUAL);
+    }
+
+    private ApplicationSurvey survey() {
+        return ApplicationSurvey.of(shared.connections().client());
     }
 
     private boolean isShown(Invocation invocation) {
@@ -97,10 +144,13 @@ record CutOffNotice(SharedServices shared) {
     }
 
     /** @param user empty if the change concerns the clients that do not log in */
-    private void show(Invocation invocation, Function<LoginClients, List<String>> affected, Optional<String> user)
+    private void show(
+            Invocation invocation,
+            ApplicationSurvey survey,
+            Function<LoginClients, List<String>> affected,
+            Optional<String> user)
             throws InterruptedException {
         EtcdClient client = shared.connections().client();
-        ApplicationSurvey survey = ApplicationSurvey.of(client);
         List<String> lines = new ArrayList<>();
         List<String> gaps = new ArrayList<>(survey.gap().stream().toList());
         Optional<KnownCluster> cluster =

@@ -24,7 +24,13 @@ class PatroniSettingsWarningsTest {
     }
 
     private static String warnings(String restored, PresentState present) {
-        var scope = new PatroniScope("/a/b/", Optional.of(config(restored, 5)), Optional.empty(), Optional.empty());
+        var scope = new PatroniScope(
+                "/a/b/",
+                Optional.of(config(restored, 5)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
         return String.join("\n", PatroniSettingsWarnings.of(List.of(scope), present));
     }
 

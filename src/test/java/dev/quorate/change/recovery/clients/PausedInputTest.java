@@ -124,7 +124,7 @@ class PausedInputTest {
     void quotesNamesInItsCommands() throws Exception {
         ApplicationData data = contents(snapshot("/a/b;\u001b/initialize=7", "/a/b;\u001b/config={}"));
 
-        assertThat(String.join("\n", data.aboutPatroniAfter(true)))
+        assertThat(String.join("\n", data.aboutPatroniAfter(true, "")))
                 .contains("patronictl resume $'b;")
                 .doesNotContain("\u001b");
     }
@@ -135,7 +135,7 @@ class PausedInputTest {
         ApplicationData data = contents(snapshot(
                 prefix + "initialize=7", prefix + "config={}", sibling + "initialize=8", sibling + "config={}"));
 
-        assertThat(String.join("\n", data.aboutPatroniAfter(true))).contains("'" + arguments + "'");
+        assertThat(String.join("\n", data.aboutPatroniAfter(true, ""))).contains("'" + arguments + "'");
     }
 
     @Test
@@ -163,6 +163,51 @@ class PausedInputTest {
         }
 
         assertThat(paused(new RestoreInput.Local(file)).sample().count()).hasValue(3);
+    }
+
+    @Test
+    void printsTheCorrectionOfAnOldSystemIdAlsoWhenTheRecoveryIsContinued() throws Exception {
+        ApplicationData data = contents(snapshot("/a/b/initialize=7000000001", "/a/b/config={}"));
+        PresentState present = present("7000000002", 9, "{}");
+        saved().save(data, present);
+
+        assertThat(new SystemIdAdvice(data.patroni(), present::systemId)
+                        .before()
+                        .toString())
+                .contains("now 7000000002, restored 7000000001");
+        assertThat(steps(data, PresentState.UNKNOWN))
+                .contains("quorate put /a/b/initialize 7000000002 --cluster lab\n");
+    }
+
+    @Test
+    void asksToCheckTheSystemIdUnlessItIsKnownToBeRight() throws Exception {
+        ApplicationData data = contents(snapshot("/a/b/initialize=7000000001", "/a/b/config={}"));
+
+        assertThat(steps(data, present("7000000001", 2, "{}"))).doesNotContain("initialize");
+        assertThat(List.of(
+                        PresentState.UNKNOWN,
+                        present("7000000001", 2, "{\"pause\":true}"),
+                        present("7000000000", 1, "{}"),
+                        present("not a number", 9, "{}")))
+                .allSatisfy(present ->
+                        assertThat(steps(data, present)).contains("identifier 7000000001", "put /a/b/initialize ID"));
+        assertThat(ClientWarnings.forLocalRestore(data)).anyMatch(line -> line.endsWith("put /a/b/initialize ID"));
+    }
+
+    private String steps(ApplicationData data, PresentState before) {
+        return String.join("\n", data.aboutPatroniAfter(true, saved(), before, " --cluster lab"));
+    }
+
+    private SavedSettings saved() {
+        return new SavedSettings(new ClusterDirectory(directory), "token");
+    }
+
+    private static PresentState present(String id, long revision, String config) {
+        Bytes key = Bytes.of("/a/b/initialize");
+        Map<Bytes, KeyValue> keys = Map.of(
+                key, new KeyValue(key, Bytes.of(id), 1, revision, 1, 0),
+                CONFIG, new KeyValue(CONFIG, Bytes.of(config), 2, 9, 1, 0));
+        return new PresentState(Optional.empty(), Optional.of(keys), true, Optional.empty());
     }
 
     private static ApplicationData contents(Path file) {

@@ -100,6 +100,11 @@ record ChangeVersion(
     }
 
     @Override
+    public List<EtcdVersion> installs(OperationContext cluster) {
+        return List.of(target, rung.version());
+    }
+
+    @Override
     public Risk risk(PlanReport preview) {
         return new Risk.Disruption(
                 "each member will be restarted with etcd %s, one at a time".formatted(rung.version()));

@@ -29,9 +29,10 @@ record CheckV2Data(Node node, Path tool) implements CheckStep {
     /** Respected, but not advised: 3.6 still panics on v2 requests in the WAL, and 3.8 is to remove the option. */
     private static final String SKIPPING = "write-only-skip-check";
 
-    private static final String REMEDY = "move its clients to the v3 API (in Patroni: the section etcd3); while enable-v2 is set, delete"
-            + " each v2 key with an HTTP DELETE of /v2/keys/KEY?recursive=true; then run 'cluster up --option snapshot-count=1',"
-            + " so that etcd stores its state without them, and remove that option from the cluster file again";
+    private static final String REMEDY =
+            "move its clients to the v3 API (in Patroni: the section etcd3); while enable-v2 is set, delete"
+                    + " each v2 key with an HTTP DELETE of /v2/keys/KEY?recursive=true; then run 'cluster up --option snapshot-count=1',"
+                    + " so that etcd stores its state without them, and remove that option from the cluster file again";
 
     /** The write-ahead log is copied and read, which can take minutes on a slow disk. */
     private static final Duration LIMIT = Duration.ofMinutes(10);
@@ -59,9 +60,7 @@ record CheckV2Data(Node node, Path tool) implements CheckStep {
         return switch (found) {
             case "none" -> StepState.done("no v2 API data found");
             case "found" ->
-                StepState.blocked(
-                        "the member has v2 API data, and etcd 3.6 does not start with such data",
-                        REMEDY);
+                StepState.blocked("the member has v2 API data, and etcd 3.6 does not start with such data", REMEDY);
             default ->
                 StepState.done(
                         "",
