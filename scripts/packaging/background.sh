@@ -204,7 +204,7 @@ kept_describe_streams() {
 
 # $1 is the number of the command's words, which the background process reads from /proc.
 kept_hand_over() {
-    [ -r /proc/self/status ] && [ -r "$program/quorate.jar" ] || return
+    [ -r "$program/quorate.jar" ] || return
     kept_words=$1 kept_again=yes kept_signal='' kept_echo='' kept_reader='' kept_writer='' kept_starter=
     while read -r kept_name _ kept_user _ && [ "$kept_name" != Uid: ]; do :; done </proc/self/status
     kept_folder=${XDG_RUNTIME_DIR:-}

@@ -2,6 +2,7 @@ package dev.quorate.backup.agent;
 
 import dev.quorate.backup.destination.SeriesEnd;
 import dev.quorate.backup.destination.WriteIntervals;
+import dev.quorate.base.environment.OperatingSystem;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.LockFile;
@@ -9,7 +10,6 @@ import dev.quorate.base.time.DurationText;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.session.StateDirectory;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,13 +22,11 @@ import java.time.Instant;
  */
 record DestinationLock(DestinationWriter target, LockFile lock, String agent) implements AutoCloseable {
 
-    private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
-
     /** @throws OperatorException if another backup agent has the lock */
     static DestinationLock take(DestinationWriter target, StateDirectory stateDirectory) {
         Path file = target.lock();
         try {
-            String agent = Files.readString(HOST_NAME).strip() + ":" + stateDirectory.directory();
+            String agent = OperatingSystem.hostName() + ":" + stateDirectory.directory();
             LockFile lock = LockFile.tryTake(file)
                     .orElseThrow(() -> taken(target, "another backup agent", "stop that agent first"));
             return new DestinationLock(target, lock, agent);

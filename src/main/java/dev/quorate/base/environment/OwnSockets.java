@@ -32,6 +32,11 @@ public final class OwnSockets {
 
     /** The local ports of the TCP sockets of this process; none if the kernel does not say. */
     public static Set<Integer> ports() {
+        if (!OperatingSystem.isLinux()) {
+            return ListedConnection.all().stream()
+                    .map(own -> own.local().getPort())
+                    .collect(Collectors.toCollection(HashSet::new));
+        }
         Set<String> open = descriptors();
         Set<Integer> ports = new HashSet<>();
         for (String table : List.of("net/tcp", "net/tcp6")) {
@@ -48,6 +53,11 @@ public final class OwnSockets {
 
     /** Whether this process has the other end of a connection that it accepted on loopback; false if the kernel does not say. */
     public static boolean includePeerOf(Socket accepted) {
+        if (!OperatingSystem.isLinux()) {
+            return ListedConnection.all().stream()
+                    .anyMatch(own -> own.local().equals(accepted.getRemoteSocketAddress())
+                            && own.remote().equals(accepted.getLocalSocketAddress()));
+        }
         String peer = column(accepted.getInetAddress(), accepted.getPort());
         String server = column(accepted.getLocalAddress(), accepted.getLocalPort());
         for (int reading = 0; reading < READINGS; reading++) {

@@ -3,6 +3,7 @@ package dev.quorate.change.schedule;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.base.environment.OperatingSystem;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import java.nio.file.Files;
@@ -29,6 +30,10 @@ public record QuoratePackage(Path path, String identity) {
 
     /** The package that this program was started from. Only the launcher of one sets the directory of its native libraries. */
     public static QuoratePackage running() {
+        if (!OperatingSystem.isLinux()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT, "the host needs a package of Quorate that was built on Linux", HINT);
+        }
         return installed(Optional.ofNullable(System.getProperty("library.jline.path"))
                 .map(natives -> Path.of(natives).getParent()));
     }

@@ -1,10 +1,8 @@
 package dev.quorate.diagnosis.collect;
 
 import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.adapter.remote.Host;
-import dev.quorate.adapter.remote.local.LocalHost;
-import dev.quorate.adapter.remote.local.Supervisor;
-import dev.quorate.base.time.Sleeper;
+import dev.quorate.adapter.etcd.PortState;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.evidence.HostPeerProbe;
 import dev.quorate.diagnosis.evidence.LocalPeerProbe;
@@ -15,6 +13,7 @@ import dev.quorate.diagnosis.evidence.StoredPeerUrls;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.MemberState;
+import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +29,8 @@ final class PeerProbes {
 
     /** The probe itself gives up after five seconds. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     private PeerProbes() {}
 
@@ -79,13 +80,16 @@ final class PeerProbes {
         if (!urls.isEmpty()) {
             urls.keySet().removeIf(Predicate.not(attempts(answering, urls, working)::isClosed));
         }
-        if (!urls.isEmpty()) {
-            Host here = new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real()));
-            HostPeerProbe.from("", here, urls).stream()
-                    .filter(link -> !link.failed())
-                    .forEach(link -> urls.remove(link.to()));
-        }
+        List<String> names = List.copyOf(urls.keySet());
+        List<Boolean> closed = ParallelWork.onHosts(List.copyOf(urls.values()), PeerProbes::isClosedFromHere);
+        urls.keySet().removeIf(name -> !closed.get(names.indexOf(name)));
         return urls;
+    }
+
+    /** A name that this machine cannot resolve says nothing about the port. */
+    private static boolean isClosedFromHere(Endpoint url) {
+        return !new InetSocketAddress(url.host(), url.port()).isUnresolved()
+                && PortState.of(url.host(), url.port(), CONNECT_TIMEOUT) != PortState.OPEN;
     }
 
     static Map<String, Endpoint> urls(List<NodeLayout> members, BiFunction<MemberUrls, NodeSpec, String> url) {

@@ -38,10 +38,15 @@ _quorate_typed() { # the words up to the cursor; bash has cut them at = and :
     done
 }
 
+_quorate_add() { # proposes the lines of standard input; bash 3.2, which macOS has, lacks mapfile
+    local proposal
+    while IFS= read -r proposal; do COMPREPLY+=("$proposal"); done
+}
+
 _quorate_live() { # the program reads the words as bash does, and quotes what it answers for the quote that is open
     local program=quorate
     if [[ ${typed[0]} == */quorate ]]; then program=${typed[0]}; fi
-    mapfile -t COMPREPLY < <("$program" __complete --shell=bash "--breaks=$COMP_WORDBREAKS" -- "${typed[@]:1}" 2>/dev/null)
+    _quorate_add < <("$program" __complete --shell=bash "--breaks=$COMP_WORDBREAKS" -- "${typed[@]:1}" 2>/dev/null)
     if [[ ${#COMPREPLY[@]} -eq 1 && ${COMPREPLY[0]} == */ ]]; then compopt -o nospace 2>/dev/null; fi
     uncut=1
 }
@@ -49,14 +54,14 @@ _quorate_live() { # the program reads the words as bash does, and quotes what it
 _quorate_value() { # proposes values of a kind; $2 is what stands before the value in the same word
     local value=${current#"$2"}
     case $1 in
-    :*) mapfile -t COMPREPLY < <(compgen -P "$2" -W "${1#:}" -- "$value") ;;
+    :*) _quorate_add < <(compgen -P "$2" -W "${1#:}" -- "$value") ;;
     file)
         compopt -o filenames 2>/dev/null
-        mapfile -t COMPREPLY < <(compgen -P "$2" -f -- "$value")
+        _quorate_add < <(compgen -P "$2" -f -- "$value")
         ;;
     directory)
         compopt -o filenames 2>/dev/null
-        mapfile -t COMPREPLY < <(compgen -P "$2" -d -- "$value")
+        _quorate_add < <(compgen -P "$2" -d -- "$value")
         ;;
     live) _quorate_live ;;
     esac
@@ -106,11 +111,11 @@ _quorate() {
     elif [[ -z $dashes && $current == --*=* ]]; then
         _quorate_kind "${current%%=*}" && _quorate_value "$kind" "${current%%=*}="
     elif [[ -z $dashes && $current == -* ]]; then
-        mapfile -t COMPREPLY < <(compgen -W "${flags[*]}" -- "$current")
+        _quorate_add < <(compgen -W "${flags[*]}" -- "$current")
     else
         if _quorate_kind $((position + 1)) || _quorate_kind '*'; then _quorate_value "$kind" ''; fi
         if [[ $position -eq 0 ]]; then
-            mapfile -t -O ${#COMPREPLY[@]} COMPREPLY < <(compgen -W "${words[*]}" -- "$current")
+            _quorate_add < <(compgen -W "${words[*]}" -- "$current")
         fi
     fi
     _quorate_uncut

@@ -1,6 +1,7 @@
 package dev.quorate.adapter.remote.ssh;
 
 import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.environment.OperatingSystem;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
@@ -34,6 +35,7 @@ record LocalShell(SshHop end) implements LoginTransport {
 
     @Override
     public HostProcess start(String line, Runnable makeRoom) {
+        OperatingSystem.requireLinux("using this machine as a host");
         Path home = end.tokens().home();
         String user = SshTokens.localUser();
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", "umask 022; exec setsid sh -c \"$1\"", "sh", line)

@@ -1,10 +1,9 @@
 package dev.quorate.adapter.remote.ssh;
 
 import com.sun.security.auth.module.UnixSystem;
+import dev.quorate.base.environment.OperatingSystem;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -108,19 +107,11 @@ record SshTokens(Map<String, String> environment, String typed, SshOptions optio
                     case "k" -> options.enabled("hostkeyalias").orElse(typed);
                     case "j" -> options.enabled("proxyjump").orElse("");
                     case "i" -> Long.toString(new UnixSystem().getUid());
-                    case "l" -> localHost();
-                    case "L" -> localHost().replaceFirst("\\..*", "");
-                    case "C" -> sha1(localHost() + address() + port() + user());
+                    case "l" -> OperatingSystem.hostName();
+                    case "L" -> OperatingSystem.hostName().replaceFirst("\\..*", "");
+                    case "C" -> sha1(OperatingSystem.hostName() + address() + port() + user());
                     default -> null;
                 });
-    }
-
-    private static String localHost() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) { // the message begins with the name that does not resolve
-            return String.valueOf(e.getMessage()).replaceFirst(":.*", "");
-        }
     }
 
     private static String sha1(String text) {

@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.LocalService;
 import dev.quorate.adapter.remote.local.Supervisor;
+import dev.quorate.base.environment.OperatingSystem;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
@@ -25,6 +26,7 @@ public record MemberProcesses(Path directory, Sleeper pause) {
     }
 
     public Host of(ClusterSpec spec, NodeSpec member) {
+        OperatingSystem.requireLinux("a member on this machine");
         Path root = directory.resolve(member.name());
         ServiceSpec service = spec.below(root).service();
         LocalService process =

@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
 import dev.quorate.adapter.etcd.EtcdSettings.Token;
 import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.environment.OperatingSystem;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
@@ -27,7 +28,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * A second process that disables authentication if the console is killed or suspended during the trial of {@code auth enable}.
@@ -58,8 +58,7 @@ final class AuthWatchdog {
      */
     static AuthWatchdog start(List<String> command, AuthTrial trial, EtcdSettings login, Consumer<String> warning) {
         try {
-            Process process = new ProcessBuilder(
-                            Stream.concat(Stream.of("setsid"), command.stream()).toList())
+            Process process = new ProcessBuilder(OperatingSystem.detached(command))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             AuthWatchdog watchdog = new AuthWatchdog(process.getOutputStream());

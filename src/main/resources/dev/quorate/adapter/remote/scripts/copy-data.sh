@@ -19,4 +19,4 @@ clone=
 cp -aL $clone -- "$1/snap" "$3/data/member/snap"
 cp -aL $clone -- "$2" "$3/data/member/wal"
 # The original may be a copy that was made read-only.
-chmod -R u+rwX -- "$3/data"
+chmod -R -- u+rwX "$3/data"
