@@ -8,6 +8,11 @@ die() {
     exit 1
 }
 
+# Prints the SHA-$1 of standard input. macOS may have only shasum.
+checksum() {
+    if command -v "sha$1sum" >/dev/null; then "sha$1sum"; else shasum -a "$1"; fi | cut -d' ' -f1
+}
+
 # Installs the packages that hold the given programs (as PROGRAM:PACKAGE), where one is missing; fails where that is not possible.
 need() {
     local each missing=()

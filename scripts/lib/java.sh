@@ -18,7 +18,8 @@ find_jdk() {
     if [ -n "$jdk_on_path" ]; then jdk_on_path=$(dirname "$(dirname "$(readlink -f "$jdk_on_path")")"); fi
     for jdk in "${JAVA_HOME:-/nowhere}" "${jdk_on_path:-/nowhere}" /usr/lib/jvm/* /Library/Java/JavaVirtualMachines/*/Contents/Home \
         "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/* /opt/* /usr/java/* /usr/local/java/* \
-        "${QUORATE_CACHE:-$HOME/.cache/quorate}"/jdk/*/usr/lib/jvm/*; do
+        "$HOME"/Library/Java/JavaVirtualMachines/*/Contents/Home /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home \
+        "${QUORATE_CACHE:-$HOME/.cache/quorate}"/jdk/*; do
         if [ "$(jdk_release "$jdk")" -ge 25 ] 2>/dev/null; then
             echo "$jdk"
             return
@@ -32,19 +33,36 @@ find_jdk() {
 need_jdk() {
     find_jdk || "$root/scripts/lib/fetch-jdk" || {
         cat >&2 <<END
-No JDK 25 found: JAVA_HOME is ${JAVA_HOME:-not set}, and none is on PATH, in /usr/lib/jvm, /Library/Java, ~/.sdkman, ~/.jdks or /opt;
-nor could one be unpacked from the packages of this machine's distribution or of Debian 13.
-Install one (for example Eclipse Temurin 25, or your distribution's openjdk-25-jdk), or set JAVA_HOME to its folder.
+No JDK 25 found: JAVA_HOME is ${JAVA_HOME:-not set}, and none is on PATH, in /usr/lib/jvm, /Library/Java, ~/.sdkman, ~/.jdks or /opt.
+None could be downloaded either. Check https_proxy, or set QUORATE_JDK_RELEASES to a mirror.
+Or install one (for example Eclipse Temurin 25), and set JAVA_HOME to its directory.
 END
         return 1
     }
 }
 
-# Puts Maven on PATH; one that is not here is unpacked into the cache. Says what to install where it cannot be had.
+# Makes the Java in directory $1 run on a copy of the C library in directory $2. Its programs become scripts that start that
+# library's loader. They contain no absolute path, so this Java can be moved. The process is named after the loader.
+use_c_library() {
+    mkdir "$1/libexec" && cp -R "$2" "$1/lib/c-library" && cp "$2"/ld*.so.* "$1/lib/c-library/java" || return
+    for jdk_program in "$1"/bin/* "$1/lib/jspawnhelper"; do
+        mv "$jdk_program" "$1/libexec" || return
+        cat >"$jdk_program" <<'END'
+#!/bin/sh
+exec "${0%/*}/../lib/c-library/java" --library-path "${0%/*}/../lib/c-library" "${0%/*}/../libexec/${0##*/}" "$@"
+END
+        chmod 755 "$jdk_program" || return
+    done
+}
+
+# Puts a Maven that runs on the JDK $1 on PATH. If there is none, or it is too old for pom.xml, one is unpacked into the cache.
 need_maven() {
-    if command -v mvn >/dev/null; then return; fi
+    case $(JAVA_HOME=$1 mvn -B --version 2>/dev/null) in
+    *"Apache Maven 3."[0-7].*) ;;
+    *"Apache Maven "*) return 0 ;;
+    esac
     maven=$("$root/scripts/lib/fetch-maven") || {
-        echo "No Maven found, and its archive could not be downloaded: install it (for example: apt-get install maven)" >&2
+        echo "Maven could not be downloaded: check https_proxy, or install Maven 3.8 or newer" >&2
         return 1
     }
     PATH=$maven:$PATH

@@ -22,7 +22,8 @@ find_java() {
         refuse "$program/runtime/bin/java cannot be executed" "move Quorate to a file system that is not mounted noexec"
     fi
     on_path=$(command -v java) && on_path=$(readlink -f "$on_path") && is_java "${on_path%/bin/java}" && return
-    for each in /usr/lib/jvm/* /Library/Java/JavaVirtualMachines/*/Contents/Home "$user_cache"/jdk/*/usr/lib/jvm/*; do
+    for each in /usr/lib/jvm/* /Library/Java/JavaVirtualMachines/*/Contents/Home "${HOME:-}"/Library/Java/JavaVirtualMachines/*/Contents/Home \
+        /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home "$user_cache"/jdk/* "$user_cache"/jdk/*/usr/lib/jvm/*; do
         if is_java "$each"; then return; fi
     done
     refuse "no Java 25 found in JAVA_HOME (${JAVA_HOME:-not set}), on PATH or in /usr/lib/jvm" \

@@ -18,19 +18,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class FreshMachineE2E {
 
+    /** The JDK must then come from Debian's packages. {@link FetchJdkTest} covers the download. */
+    private static final String NO_TEMURIN = "QUORATE_JDK_RELEASES=file:///nowhere";
+
     @TempDir
     private Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"bookworm", "trixie"})
-    void getsAllItNeedsByItself(String release) throws Exception {
-        Result result = runOn(release, "scripts/quickstart", "put", "a", "b");
+    void getsAllItNeedsAndOutlivesTheCacheAndTheClone(String release) throws Exception {
+        Result result = runOn(release, "env", NO_TEMURIN, "QUORATE_ETCD_RELEASES=none", "sh", "-ec", """
+                scripts/quickstart put a b
+                scripts/install >&2
+                cd && rm -rf source .cache .m2
+                .local/bin/quorate get a
+                """);
 
         assertThat(result.status()).as(result.error()).isZero();
-        assertThat(result.output()).isEqualTo("OK\n");
+        assertThat(result.output()).isEqualTo("OK\na\nb\n");
         assertThat(result.error())
                 .containsPattern("No JDK 25 found: unpacking openjdk-25\\S+ openjdk-25\\S+ \\(\\d+ MB\\) into ")
-                .containsPattern("No Maven found: unpacking Maven \\S+ \\(\\d+ MB\\) into ")
+                .containsPattern("No Maven 3.8 or newer found: unpacking Maven \\S+ \\(\\d+ MB\\) into ")
                 .containsPattern("No etcd found: unpacked etcd 3\\.")
                 .contains("sandbox up: done");
     }

@@ -33,7 +33,7 @@ final class UsedVariables {
             "SSHKRL",
             "BASH_SOURCE",
             "SECONDS",
-            "ORIGIN",
+            "OSTYPE",
             "VERSION_CODENAME");
 
     private static final List<String> SCRIPTS = List.of(
@@ -48,6 +48,8 @@ final class UsedVariables {
             "lib/packages.sh",
             "lib/fetch-jdk",
             "lib/fetch-maven",
+            "lib/run-maven",
+            "lib/download.sh",
             "packaging");
 
     private UsedVariables() {}

@@ -36,7 +36,10 @@ public record ImitatedMachine(Path home) {
         builder.environment().clear();
         builder.environment().putAll(Map.of("HOME", home.toString(), "PATH", home + "/bin"));
         builder.environment().putAll(variables);
-        int status = builder.redirectOutput(output.toFile()).redirectError(error.toFile()).start().waitFor();
+        int status = builder.redirectOutput(output.toFile())
+                .redirectError(error.toFile())
+                .start()
+                .waitFor();
         return new Result(status, Files.readString(output), Files.readString(error));
     }
 }

@@ -37,7 +37,8 @@ public final class OperatingSystem {
 
     /** The command line that starts {@code words} in a session of its own, which signals for the terminal do not reach. */
     public static List<String> detached(List<String> words) {
-        return Stream.concat(Stream.of("/bin/sh", "-c", DETACH, "sh"), words.stream()).toList();
+        return Stream.concat(Stream.of("/bin/sh", "-c", DETACH, "sh"), words.stream())
+                .toList();
     }
 
     /** The name of this machine. The kernel is asked first, because Java waits for a name server. */

@@ -35,6 +35,7 @@ class ListedConnectionTest {
     }
 
     private static ListedConnection onLoopback(int local, int remote) {
-        return new ListedConnection(new InetSocketAddress("127.0.0.1", local), new InetSocketAddress("127.0.0.1", remote));
+        return new ListedConnection(
+                new InetSocketAddress("127.0.0.1", local), new InetSocketAddress("127.0.0.1", remote));
     }
 }

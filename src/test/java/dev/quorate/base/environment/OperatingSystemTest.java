@@ -19,7 +19,8 @@ class OperatingSystemTest {
     @ParameterizedTest
     @ValueSource(strings = {"setsid", "perl"})
     void aDetachedProgramLeadsItsOwnSession(String helper) throws Exception {
-        assertThat(detached(helper, "read -r id _ _ _ _ session _ </proc/$$/stat; echo $id $session")).matches("(\\d+) \\1\n");
+        assertThat(detached(helper, "read -r id _ _ _ _ session _ </proc/$$/stat; echo $id $session"))
+                .matches("(\\d+) \\1\n");
     }
 
     @Test
@@ -29,6 +30,8 @@ class OperatingSystemTest {
 
     private String detached(String available, String script) throws Exception {
         List<String> command = OperatingSystem.detached(List.of("/bin/sh", "-c", script));
-        return ImitatedMachine.with(home, available).run(Map.of(), command.toArray(String[]::new)).output();
+        return ImitatedMachine.with(home, available)
+                .run(Map.of(), command.toArray(String[]::new))
+                .output();
     }
 }
