@@ -1,5 +1,8 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.cluster.node.ConfiguredMember;
+import dev.quorate.format.datadir.StoredIdentity;
+
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.job.CommandNotes;
@@ -19,17 +22,17 @@ import java.util.Map;
 
 /**
  * Finds members whose hosts have new addresses. The draft of the cluster file only says where to search: an address counts if the applied one
- * cannot be reached, and the host at the new one has the data of that member.
+ * cannot be reached, and the host at the new one has the data or the configuration of that member.
  *
  * @param working stops while the operator answers a question
  */
-record RenumberedHosts(ClusterHosts hosts, Clock working) {
+public record RenumberedHosts(ClusterHosts hosts, Clock working) {
 
-    /** To read the whole log of a member. */
+    /** A damaged data directory is read whole. */
     private static final Duration TO_READ = Duration.ofMinutes(5);
 
     /** The cluster with those addresses. No host is asked unless the draft moves its member. */
-    KnownCluster find(KnownCluster cluster) throws InterruptedException {
+    public KnownCluster find(KnownCluster cluster) throws InterruptedException {
         ClusterDraft draft = cluster.draft();
         List<String> silent = new ArrayList<>(draft.moved());
         Duration connecting = MemberRuntime.of(cluster.spec()).site().connectTimeout();
@@ -41,14 +44,11 @@ record RenumberedHosts(ClusterHosts hosts, Clock working) {
                 draft.take(draft.newHostsOf(silent)),
                 silent,
                 TO_READ,
-                layout -> layout.node()
-                        .readData()
-                        .filter(data -> isOf(cluster, layout.name(), data))
-                        .isPresent());
+layout -> hasMember(cluster, layout));
         KnownCluster moved = draft.take(draft.newHostsOf(found));
         if (!moved.equals(cluster)) {
             CommandNotes.say(
-                    "found the data of %s at the new address in the cluster file".formatted(String.join(", ", found)));
+                    "found %s at the new address in the cluster file".formatted(String.join(", ", found)));
         }
         return moved;
     }
@@ -59,9 +59,19 @@ record RenumberedHosts(ClusterHosts hosts, Clock working) {
         return true;
     }
 
+    private static boolean hasMember(KnownCluster cluster, NodeLayout layout) throws InterruptedException {
+        String member = layout.name();
+        return ConfiguredMember.at(layout.node()).isOf(member, formerPeerUrl(cluster, member))
+                || layout.node().readIdentity().filter(data -> isOf(cluster, member, data)).isPresent();
+    }
+
+    private static String formerPeerUrl(KnownCluster cluster, String member) {
+        return new MemberUrls(cluster.spec()).advertisePeers(cluster.member(member));
+    }
+
     /** The recorded IDs may be missing or out of date. The data then shows its member by the name and the former peer URL. */
-    static boolean isOf(KnownCluster cluster, String member, DataDirectory data) {
-        String peerUrl = new MemberUrls(cluster.spec()).advertisePeers(cluster.member(member));
+    static boolean isOf(KnownCluster cluster, String member, StoredIdentity data) {
+        String peerUrl = formerPeerUrl(cluster, member);
         return RecordCopies.in(cluster.clusterDirectory().identity())
                         .filter(record -> record.clusterId() == data.clusterId()
                                 && member.equals(record.members().get(data.memberId())))

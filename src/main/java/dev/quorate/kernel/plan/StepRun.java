@@ -138,7 +138,7 @@ final class StepRun {
             case StepState.Needed(String why, var changes) ->
                 failed(
                         open,
-                        OperatorException.of(ExitCode.ERROR, "the step ran, but the check afterwards found:  " + why));
+                        OperatorException.of(ExitCode.ERROR, "the step ran, but the check afterwards found: " + why));
             case StepState.UnknownUntil(String earlier, String why, var changes) ->
                 failed(
                         open,

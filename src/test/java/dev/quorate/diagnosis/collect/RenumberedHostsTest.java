@@ -1,5 +1,8 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.cluster.node.ConfiguredMember;
+import dev.quorate.format.datadir.StoredIdentity;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Member;
@@ -63,22 +66,21 @@ class RenumberedHostsTest {
         assertThat(isOfFirst(8, 1, "etcd1", "10.0.0.9")).isFalse();
     }
 
+    @Test
+    void aConfigurationNeedsTheNameAndTheFormerPeerUrl() {
+        var found = new ConfiguredMember("ETCD_NAME=etcd1\nETCD_INITIAL_CLUSTER=etcd1=https://10.0.0.1:23800,etcd2=https://10.0.0.2:23800\n");
+
+        assertThat(found.isOf("etcd1", "https://10.0.0.1:23800")).isTrue();
+        assertThat(found.isOf("etcd2", "https://10.0.0.2:23800")).isFalse();
+        assertThat(found.isOf("etcd1", "https://10.0.0.1:2380")).isFalse();
+    }
+
     private boolean isOfFirst(long clusterId, long memberId, String name, String address) {
-        var log = new MemberLog(
-                memberId,
-                clusterId,
-                new LogPosition(2, 10),
-                2,
-                1,
-                10,
-                false,
-                new LogEnd(Path.of("0.wal"), 0, 0),
-                Optional.empty());
         var writer = new Member(memberId, name, List.of("https://" + address + ":2380"), List.of(), false);
         var stored = new StoredCluster(
                 Optional.empty(), 10, 2, List.of(writer), false, List.of(), Map.of(), List.of(), 0, 0);
         var database = new MemberDatabase(10, Optional.empty(), 20_000, stored);
         return RenumberedHosts.isOf(
-                cluster, "etcd1", new DataDirectory(log, Optional.of(database), Optional.empty(), Optional.empty()));
+                cluster, "etcd1", new StoredIdentity(memberId, clusterId, Optional.of(database)));
     }
 }

@@ -1,5 +1,7 @@
 package dev.quorate.change.step.host;
 
+import dev.quorate.cluster.node.ConfiguredMember;
+
 import dev.quorate.cluster.node.HostNeeds;
 import dev.quorate.cluster.node.MemberMove;
 import dev.quorate.cluster.node.Node;

@@ -28,7 +28,7 @@ class RenumberedHostsIT {
                             .findingEtcd()
                             .scriptFails("recover lab")
                             .text())
-                    .contains("runbook addresses-changed", "found the data of etcd2")
+                    .contains("runbook addresses-changed", "found etcd2 at the new address")
                     .doesNotContain("ignoring the edits", "this applies");
         }
     }

@@ -1,5 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.diagnosis.collect.RenumberedHosts;
+
 import dev.quorate.change.certificate.AddAuthority;
 import dev.quorate.change.kubernetes.KubeadmRenewal;
 import dev.quorate.change.recovery.AuthorityRepair;
@@ -54,7 +56,7 @@ public record CertificateRecoveryCommands(SharedServices shared, ClusterChoice c
     }
 
     private void recover(Invocation invocation) throws Exception {
-        KnownCluster cluster = choice.cluster(invocation);
+        KnownCluster cluster = new RenumberedHosts(shared.clusterHosts(), shared.working()).find(choice.cluster(invocation));
         new ClusterCertificates(cluster.spec()).requireUsed();
         invocation.get(RecoveryCommands.WITHOUT).forEach(cluster::member);
         MemberOwner.require(OwnerTask.REPAIR_CERTIFICATES, cluster.spec());

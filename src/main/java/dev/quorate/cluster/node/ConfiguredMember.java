@@ -1,6 +1,5 @@
-package dev.quorate.change.step.host;
+package dev.quorate.cluster.node;
 
-import dev.quorate.cluster.node.Node;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,7 +10,7 @@ import java.util.regex.Pattern;
  *
  * @param text the content of the configuration file; empty if there is none
  */
-record ConfiguredMember(String text) {
+public record ConfiguredMember(String text) {
 
     private static final String VALUE = "[\"']?([^\"'\\s$]+)";
     private static final Pattern NAME = Pattern.compile("(?m)(?:^name: *|^ETCD_NAME=|^NODE_NAME=|--name[= ])" + VALUE);
@@ -19,18 +18,24 @@ record ConfiguredMember(String text) {
             "(?m)(?:^initial-cluster-token: *|^\\w*CLUSTER_TOKEN=|--initial-cluster-token[= ])" + VALUE);
 
     /** The member whose configuration is where {@code node} has its own. */
-    static ConfiguredMember at(Node node) throws InterruptedException {
+    public static ConfiguredMember at(Node node) throws InterruptedException {
         return new ConfiguredMember(
                 node.files().presentText(node.configuration().file()).orElse(""));
     }
 
-    Optional<String> name() {
+    public Optional<String> name() {
         return first(NAME);
     }
 
     /** The cluster token, up to its first space. */
-    Optional<String> token() {
+    public Optional<String> token() {
         return first(TOKEN);
+    }
+
+    /** Whether it is that of {@code member} in a cluster that has {@code peerUrl}. Names alone repeat between clusters. */
+    public boolean isOf(String member, String peerUrl) {
+        return name().filter(member::equals).isPresent()
+                && Pattern.compile(Pattern.quote(peerUrl) + "\\b").matcher(text).find();
     }
 
     private Optional<String> first(Pattern pattern) {
