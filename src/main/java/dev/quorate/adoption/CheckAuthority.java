@@ -63,7 +63,7 @@ public record CheckAuthority(
         }
         if (!signer.hasAuthority()) {
             return authority.isKnown(store)
-                    ? StepState.unknownUntil("import CA")
+                    ? StepState.unknownUntil("import CA", "the key of the CA is not in " + signer.directory())
                     : StepState.blocked(
                             "the %s is not in %s".formatted(authority.word(), signer.directory()),
                             "import it with '%s'; if its key is lost, run 'recover certificates --new-ca'"

@@ -1,5 +1,7 @@
 package dev.quorate.change.membership;
 
+import dev.quorate.kernel.plan.StepState;
+
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.change.operation.OperationContext;
@@ -81,7 +83,7 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
 
     private Step deferred(String title, SettingsEdits.JoinStep join) {
         List<String> foreseen = join.files().stream().map(Path::toString).toList();
-        return new Deferred(title, layout.host().name(), AddMember.TITLE, foreseen, () -> known().flatMap(join.step()));
+        return new Deferred(title, layout.host().name(), StepState.unknownUntil(AddMember.TITLE, "the member is not in the member list", foreseen), () -> known().flatMap(join.step()));
     }
 
     /**

@@ -65,7 +65,7 @@ public final class RecordCluster extends InformedStep<RecordCluster.Found> {
     @Override
     protected StepState judge(Found found) {
         if (found.seen().isEmpty()) {
-            return StepState.unknownUntil(AwaitHealthy.TITLE);
+            return StepState.unknownUntil(AwaitHealthy.TITLE, "the cluster has not reported its ID and members");
         }
         Optional<ClusterRecord> earlier = earlier(found);
         boolean everywhere = earlier.filter(record -> record.covers(found.seen().get()))

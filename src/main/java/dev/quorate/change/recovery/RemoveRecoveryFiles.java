@@ -23,7 +23,7 @@ record RemoveRecoveryFiles(StagedData data, boolean ended) implements GuardedSte
         }
         return ended || data.progress() == StagedData.Progress.REPLACED
                 ? StepState.needed("the recovery no longer needs them")
-                : StepState.unknownUntil(ReplaceData.TITLE);
+                : StepState.unknownUntil(ReplaceData.TITLE, "the member does not have its new data");
     }
 
     @Override

@@ -43,7 +43,7 @@ final class ReplaceData implements DestructiveStep {
         }
         return switch (data.progress()) {
             case REPLACED -> StepState.done("has its new data");
-            case NOTHING -> new StepState.UnknownUntil(RestoreData.TITLE, "", data.changes());
+            case NOTHING -> new StepState.UnknownUntil(RestoreData.TITLE, "the restored data is missing on the host", "", data.changes());
             case RESTORED -> whenReady();
         };
     }
@@ -57,7 +57,7 @@ final class ReplaceData implements DestructiveStep {
         String why = data.joins() ? "the member will copy the new data from another member" : "the new data is ready";
         return data.node().status().inactive()
                 ? StepState.needed(why, data.changes())
-                : new StepState.UnknownUntil(StopMember.TITLE, "", data.changes());
+                : StopMember.awaited(data.changes());
     }
 
     @Override

@@ -64,7 +64,7 @@ record RestoreData(
                         "writes made after " + snapshot.name()
                                 + " will be lost; the member's current data is not changed yet",
                         changes)
-                : StepState.unknownUntil(SalvageData.TITLE, changes);
+                : StepState.unknownUntil(SalvageData.TITLE, snapshot.name() + " is not available", changes);
     }
 
     @Override

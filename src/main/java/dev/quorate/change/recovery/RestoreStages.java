@@ -1,5 +1,7 @@
 package dev.quorate.change.recovery;
 
+import dev.quorate.kernel.plan.StepState;
+
 import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.change.identity.CheckHostIdentity;
 import dev.quorate.change.kubernetes.ApiServers;
@@ -278,7 +280,7 @@ final class RestoreStages {
 
     /** {@code step}, which a dry run cannot inspect before the data of {@code members} has been replaced. */
     private static Step afterwards(Step step, List<StagedData> members) {
-        return Deferred.until(step, ReplaceData.TITLE, () -> replaced(members));
+        return Deferred.until(step, StepState.unknownUntil(ReplaceData.TITLE, "not all members have their new data"), () -> replaced(members));
     }
 
     private static boolean replaced(List<StagedData> members) throws InterruptedException {

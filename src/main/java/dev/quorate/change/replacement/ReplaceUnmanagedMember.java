@@ -113,8 +113,7 @@ public record ReplaceUnmanagedMember(
             return add;
         }
         return Deferred.until(
-                add,
-                RemoveMember.TITLE,
+                add, RemoveMember.AWAITED,
                 () -> former.among(staying.probe().listed()).isEmpty());
     }
 

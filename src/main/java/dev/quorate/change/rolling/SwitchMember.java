@@ -97,8 +97,8 @@ public record SwitchMember(
         }
         return switch (state) {
             case StepState.Needed(String why, List<Change> more) -> StepState.needed(why, both(changes, more));
-            case StepState.UnknownUntil(String step, String why, List<Change> more) ->
-                new StepState.UnknownUntil(step, why, both(changes, more));
+            case StepState.UnknownUntil(String step, String obstacle, String why, List<Change> more) ->
+                new StepState.UnknownUntil(step, obstacle, why, both(changes, more));
             case StepState.Done _, StepState.Blocked _ -> state;
         };
     }

@@ -41,7 +41,7 @@ public record CheckPeerTrust(NodeLayout member) implements CheckStep {
     public StepState inspect() throws InterruptedException {
         Path certificate = member.node().settings().path(Setting.PEER_CERT_FILE).orElseThrow();
         if (!member.host().files().exists(certificate)) {
-            return StepState.unknownUntil("distribute certificates");
+            return StepState.unknownUntil("distribute certificates", certificate + " does not exist");
         }
         CommandResult verified = member.host().run(VERIFY.reads(certificate));
         if (!verified.succeeded() && verified.status() != REJECTED) {

@@ -1,5 +1,7 @@
 package dev.quorate.change.tls;
 
+import dev.quorate.kernel.plan.StepState;
+
 import dev.quorate.change.clients.ClientStages;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
@@ -67,7 +69,7 @@ record TlsStages(
         boolean moving = change.phase() == Phase.CLIENTS_MOVE;
         Stage restart = TlsRestart.BACK
                 .of(wanted, options)
-                .map(step -> Deferred.until(step, RecordTlsPhase.TITLE, () -> !hasReached(Phase.CLIENTS_MOVE)));
+                .map(step -> Deferred.until(step, otherPhase(List.of()), () -> !hasReached(Phase.CLIENTS_MOVE)));
         return List.of(
                 new ClusterStages(afterPlain(in(change.phase())), options).checkHosts(),
                 TlsRestart.into(Phase.BOTH_SCHEMES)
@@ -206,8 +208,7 @@ record TlsStages(
         return new Deferred(
                 step.title(),
                 step.target(),
-                RecordTlsPhase.TITLE,
-                foreseen,
+                otherPhase(foreseen),
                 () -> hasReached(phase) ? Optional.of(step) : Optional.empty());
     }
 
@@ -247,5 +248,9 @@ record TlsStages(
                 cluster.tools(),
                 cluster.saved(),
                 cluster.timestamp());
+    }
+
+    private static StepState otherPhase(List<String> foreseen) {
+        return StepState.unknownUntil(RecordTlsPhase.TITLE, "another phase of the switch to TLS is on record", foreseen);
     }
 }

@@ -1,5 +1,8 @@
 package dev.quorate.cluster.node;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.CommandResult;
@@ -99,6 +102,14 @@ public record Node(
     /** The state of the service of each of {@code nodes}, in their order. Several hosts are asked at the same time. */
     public static List<State> states(List<Node> nodes) throws InterruptedException {
         return ParallelWork.onHosts(nodes, Node::state);
+    }
+
+    /** Says which of {@code nodes} do not run, given their {@link #states}. */
+    public static String notRunning(List<Node> nodes, List<State> states) {
+        return IntStream.range(0, nodes.size())
+                .filter(each -> states.get(each) != State.RUNNING)
+                .mapToObj(each -> nodes.get(each).name())
+                .collect(Collectors.joining(", ", "etcd is not running on ", ""));
     }
 
     /** The state of its service. */

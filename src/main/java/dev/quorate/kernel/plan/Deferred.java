@@ -20,37 +20,35 @@ public final class Deferred implements ForwardingStep {
     }
 
     /** Stands for the step until it can be built. That step may turn out to be a guarded one. */
-    private record Placeholder(StepLabel label, String earlier, List<String> foreseen) implements GuardedStep {
+    private record Placeholder(StepLabel label, StepState state) implements GuardedStep {
 
         @Override
         public StepState inspect() {
-            return StepState.unknownUntil(earlier, foreseen);
+            return state;
         }
 
         @Override
         public void apply() {
-            throw new IllegalStateException(title() + " came before " + earlier);
+            throw new IllegalStateException(title() + " came too early");
         }
     }
 
     /**
-     * @param earlier title of the step it depends on
-     * @param foreseen changes that are already known, such as the files it will write
+     * @param early its {@link StepState.UnknownUntil state} while it is too early
      * @param making builds the step again for each inspection; returns nothing while it is too early
      */
-    public Deferred(String title, String target, String earlier, List<String> foreseen, Making making) {
-        this.placeholder = new Placeholder(new StepLabel(title, target), earlier, List.copyOf(foreseen));
+    public Deferred(String title, String target, StepState early, Making making) {
+        this.placeholder = new Placeholder(new StepLabel(title, target), early);
         this.making = making;
         this.made = placeholder;
     }
 
     /** {@code step}, which is not inspected until {@code ready} holds. */
-    public static Deferred until(Step step, String earlier, Polling.Condition ready) {
+    public static Deferred until(Step step, StepState early, Polling.Condition ready) {
         Deferred deferred = new Deferred(
                 step.title(),
                 step.target(),
-                earlier,
-                List.of(),
+                early,
                 () -> ready.holds() ? Optional.of(step) : Optional.empty());
         deferred.made = step;
         return deferred;

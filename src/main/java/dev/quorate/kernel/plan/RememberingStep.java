@@ -8,7 +8,7 @@ public final class RememberingStep implements ForwardingStep {
 
     public RememberingStep(Step step) {
         this.step = step;
-        this.last = StepState.unknownUntil(step.title());
+        this.last = StepState.uninspected(step);
     }
 
     /** The result of the last inspection; unknown before the first one. */

@@ -65,7 +65,7 @@ final class StepRun {
             return finish(StepOutcome.unchanged(step, postponed(spared.get()), took()));
         }
         if (awaited.isPresent() && couldNotInspect(outcome)) {
-            return finish(StepOutcome.unchanged(step, StepState.unknownUntil(awaited.get()), took()));
+            return finish(StepOutcome.unchanged(step, StepState.unknownUntil(awaited.get(), outcome.failure().orElseThrow().failure().what()), took()));
         }
         return finish(outcome);
     }
@@ -74,7 +74,7 @@ final class StepRun {
         return step instanceof CheckStep || !step.changes()
                 ? StepState.done(
                         "not checked yet", List.of("the files are checked only when the plan runs: " + why.what()))
-                : StepState.unknownUntil("connect to host");
+                : StepState.unknownUntil("connect to host", why.what());
     }
 
     private static boolean couldNotInspect(StepOutcome outcome) {
@@ -98,7 +98,7 @@ final class StepRun {
     }
 
     private StepOutcome takeTo(Answer answer) throws InterruptedException {
-        StepState found = StepState.unknownUntil(step.title());
+        StepState found = StepState.uninspected(step);
         try {
             found = StepReads.inspect(step);
             listener.stepInspected(step, found);
@@ -119,7 +119,7 @@ final class StepRun {
                     open,
                     step.missingInput()
                             .map(StepState.Blocked::failure)
-                            .orElseGet(() -> OperatorException.of(ExitCode.ERROR, stillOpen(later))));
+                            .orElseGet(later::failure));
         }
         if (checkpoint.heldUp()) {
             ReadScope.forget();
@@ -135,32 +135,14 @@ final class StepRun {
         return switch (StepReads.inspect(step)) {
             case StepState.Done done when step.changes() -> StepOutcome.changed(step, open, took());
             case StepState.Done done -> StepOutcome.unchanged(step, done, took());
-            case StepState.Needed(String why, var changes) ->
-                failed(
-                        open,
-                        OperatorException.of(ExitCode.ERROR, "the step ran, but the check afterwards found: " + why));
-            case StepState.UnknownUntil(String earlier, String why, var changes) ->
-                failed(
-                        open,
-                        OperatorException.of(
-                                ExitCode.ERROR,
-                                "the step ran, but its result cannot be checked until the step '" + earlier
-                                        + "' is done"));
+            case StepState.Needed needed -> failed(open, withoutEffect(needed.why()));
+case StepState.UnknownUntil later -> failed(open, withoutEffect(later.obstacle()));
             case StepState.Blocked blocked -> failed(open, blocked.failure());
         };
     }
 
-    private static String stillOpen(StepState.UnknownUntil later) {
-        return later.why().isEmpty()
-                ? "the step '%s' has not provided what this step needs%s"
-                        .formatted(
-                                later.step(),
-                                later.changes().stream()
-                                        .map(Change::text)
-                                        .reduce((first, next) -> first + ", " + next)
-                                        .map(": "::concat)
-                                        .orElse(""))
-                : "%s, but the step '%s' must be done first".formatted(later.why(), later.step());
+    private static OperatorException withoutEffect(String found) {
+        return OperatorException.of(ExitCode.ERROR, "the step ran, but the check afterwards found: " + found);
     }
 
     private StepOutcome finish(StepOutcome outcome) {

@@ -39,12 +39,18 @@ public sealed interface StepState {
      * fails.
      *
      * @param step the title of that step, with its target if only that one matters
+     * @param obstacle what has been found instead of the effect of that step: {@code etcd is still running}
      * @param why what will have to be done then; empty if that is not known yet
      * @param changes the changes that are already known, as in {@link Needed}: the files it will write
      */
-    record UnknownUntil(String step, String why, List<Change> changes) implements StepState {
+    record UnknownUntil(String step, String obstacle, String why, List<Change> changes) implements StepState {
         public UnknownUntil {
             changes = List.copyOf(changes);
+        }
+
+        /** For a step that still has this state when its turn has come. */
+        public OperatorException failure() {
+            return OperatorException.of(ExitCode.ERROR, obstacle);
         }
 
         /** The reason in JSON and in tables, which list steps by their titles. */
@@ -105,17 +111,22 @@ public sealed interface StepState {
         return new Needed(why, Change.all(changes));
     }
 
-    static StepState unknownUntil(String step) {
-        return new UnknownUntil(step, "", List.of());
+    static StepState unknownUntil(String step, String obstacle) {
+        return new UnknownUntil(step, obstacle, "", List.of());
     }
 
-    static StepState unknownUntil(String step, Collection<String> changes) {
-        return new UnknownUntil(step, "", Change.all(changes));
+    static StepState unknownUntil(String step, String obstacle, Collection<String> changes) {
+        return new UnknownUntil(step, obstacle, "", Change.all(changes));
+    }
+
+    /** The state of {@code step} before its first inspection has ended. */
+    static StepState uninspected(Step step) {
+        return unknownUntil(step.title(), step.target() + " could not be inspected");
     }
 
     /** There is something to do, but not before {@code step} has run. */
     static StepState waiting(String why, String step) {
-        return new UnknownUntil(step, why, List.of());
+        return new UnknownUntil(step, "%s, but the step '%s' must be done first".formatted(why, step), why, List.of());
     }
 
     static StepState blocked(String reason, String remedy) {

@@ -1,5 +1,7 @@
 package dev.quorate.change.recovery;
 
+import dev.quorate.cluster.home.ClusterDirectory;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EtcdClient;
@@ -40,6 +42,9 @@ class KilledRecoveryE2E {
     private static HostedCluster cluster;
     private static int keys;
 
+    /** How many kills have left a recovery on record, and the advice to continue it. */
+    private int advised;
+
     static IntStream rounds() {
         return IntStream.rangeClosed(1, Integer.getInteger("rounds", 3));
     }
@@ -72,6 +77,8 @@ class KilledRecoveryE2E {
     void continuesFromASurvivor(int round) throws Exception {
         loseQuorum();
         keepsTheOriginal(round, "recover force-new-cluster", "replace data");
+
+        assertThat(advised).isPositive();
     }
 
     @ParameterizedTest
@@ -79,6 +86,8 @@ class KilledRecoveryE2E {
     void continuesInPlace(int round) throws Exception {
         loseQuorum();
         keepsTheOriginal(round, "recover force-new-cluster --in-place etcd1", "promote member");
+
+        assertThat(advised).isPositive();
     }
 
     @ParameterizedTest
@@ -87,6 +96,8 @@ class KilledRecoveryE2E {
         Path file = home.resolve(keys + ".db");
         cluster.run("snapshot save " + file);
         keepsTheOriginal(round, "recover restore " + file, "replace data");
+
+        assertThat(advised).isPositive();
     }
 
     @ParameterizedTest
@@ -142,9 +153,10 @@ class KilledRecoveryE2E {
                         .toList());
     }
 
-    private static void requireAdvice(String line) {
-        if (Files.exists(cluster.directory().resolve("journal/recovery"))) {
+    private void requireAdvice(String line) {
+        if (Files.exists(new ClusterDirectory(cluster.directory()).recovery())) {
             assertThat(cluster.console().run("recover").output().lines()).containsAnyOf("do: " + line, "or: " + line);
+            advised++;
         }
     }
 

@@ -118,7 +118,7 @@ class DriftViewTest {
                 Found.of("write unit", "etcd1", StepState.needed("it is missing")),
                 new Found("wait until healthy", "prod", StepState.needed("no leader"), false, false),
                 new Restart(Found.of("restart member", "etcd1", restart)),
-                Found.of("write and read", "prod", StepState.unknownUntil("wait until healthy")));
+                Found.of("write and read", "prod", StepState.unknownUntil("wait until healthy", "too early")));
 
         assertThat(lines(drift))
                 .containsExactly(

@@ -61,7 +61,7 @@ class PlanViewTest {
                         new Found("write unit", "etcd1", missing),
                         new Found("write unit", "etcd2", missing),
                         new Found("write unit", "etcd3", StepState.done()),
-                        new Found("restart member", "etcd1", StepState.unknownUntil("write unit"))))
+                        new Found("restart member", "etcd1", StepState.unknownUntil("write unit", "too early"))))
                 .containsExactly(
                         "Write the service file on etcd1 and etcd2 (it is missing).",
                         "    + line",
@@ -71,7 +71,7 @@ class PlanViewTest {
 
     @Test
     void aTargetThatComesTwiceInTheSameWayIsNamedOnce() {
-        StepState later = StepState.unknownUntil("start member");
+        StepState later = StepState.unknownUntil("start member", "too early");
 
         assertThat(lines(
                         new Found("wait until healthy", "prod", later), new Found("wait until healthy", "prod", later)))
@@ -83,8 +83,8 @@ class PlanViewTest {
         Step[] steps = {
             new Found("start member", "etcd2", StepState.needed("not running")),
             new Found("start member", "etcd3", StepState.needed("not running")),
-            new Found("record cluster ID", "prod", StepState.unknownUntil("wait until healthy")),
-            new Found("write and read", "prod", StepState.unknownUntil("wait until healthy"))
+            new Found("record cluster ID", "prod", StepState.unknownUntil("wait until healthy", "too early")),
+            new Found("write and read", "prod", StepState.unknownUntil("wait until healthy", "too early"))
         };
 
         assertThat(lines(steps))

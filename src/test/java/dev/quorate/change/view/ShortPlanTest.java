@@ -179,7 +179,7 @@ class ShortPlanTest {
                         Stream.of(first),
                         IntStream.range(0, later)
                                 .mapToObj(number ->
-                                        new Found("step " + number, "etcd1", StepState.unknownUntil("remove member"))))
+                                        new Found("step " + number, "etcd1", StepState.unknownUntil("remove member", "too early"))))
                 .map(Stage::of)
                 .toList();
         PlanReport report =

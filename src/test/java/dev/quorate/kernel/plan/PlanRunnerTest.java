@@ -67,7 +67,7 @@ class PlanRunnerTest {
 
         assertThatThrownBy(() -> runner.run(plan(Stage.of(step)), PlanListener.NONE))
                 .isInstanceOf(OperatorException.class)
-                .hasMessage("cannot set the stone on a: the step ran, but the check afterwards found:  is missing");
+                .hasMessage("cannot set the stone on a: the step ran, but the check afterwards found: is missing");
     }
 
     @Test
@@ -156,7 +156,7 @@ class PlanRunnerTest {
                         .outcomes()
                         .getLast()
                         .before())
-                .isEqualTo(StepState.unknownUntil("set the stone"));
+                .hasFieldOrPropertyWithValue("step", "set the stone");
         assertThatThrownBy(() -> runner.preview(hopeless, PlanListener.NONE).requireClear())
                 .hasMessageContaining("it is dark");
         assertThatThrownBy(() -> runner.preview(interrupted, PlanListener.NONE)).hasMessageContaining("it is dark");
@@ -223,7 +223,7 @@ class PlanRunnerTest {
 
     @Test
     void anInterruptionDoesNotHideTheFailureOfABranch() {
-        Step interrupted = new Deferred("set the stone", "b", "", List.of(), () -> {
+        Step interrupted = new Deferred("set the stone", "b", StepState.unknownUntil("earlier", "too early"), () -> {
             throw new InterruptedException();
         });
         Plan plan = plan(
@@ -261,7 +261,7 @@ class PlanRunnerTest {
     @Test
     void aPreviewOnlyLooks() {
         Plan plan = plan(
-                Stage.of(step("a", StepState.needed("is missing"))), Stage.of(step("b", StepState.unknownUntil("a"))));
+                Stage.of(step("a", StepState.needed("is missing"))), Stage.of(step("b", StepState.unknownUntil("a", "too early"))));
 
         PlanReport report = runner.preview(plan, PlanListener.NONE);
 
@@ -272,10 +272,10 @@ class PlanRunnerTest {
 
     @Test
     void refusesToGuessWhatAnEarlierStepShouldHaveTold() {
-        Step step = step("a", StepState.unknownUntil("find the stone"));
+        Step step = step("a", StepState.unknownUntil("find the stone", "the quarry is empty"));
 
         assertThatThrownBy(() -> runner.run(plan(Stage.of(step)), PlanListener.NONE))
-                .hasMessageContaining("the step 'find the stone' has not provided");
+                .hasMessageContaining("the quarry is empty");
         assertThat(events).containsExactly("look a");
     }
 
@@ -336,7 +336,7 @@ class PlanRunnerTest {
     @Test
     void aDeferredStepIsBuiltOnceForAnInspectionAndTheChangeThatFollows() throws Exception {
         AtomicInteger built = new AtomicInteger();
-        Step deferred = new Deferred("set the stone", "a", "", List.of(), () -> {
+        Step deferred = new Deferred("set the stone", "a", StepState.unknownUntil("earlier", "too early"), () -> {
             built.incrementAndGet();
             return Optional.of(step("a", StepState.needed("the stone is missing")));
         });

@@ -42,7 +42,7 @@ final class RevertDataDirectory implements Step {
         List<Change> changes = TextDifference.of(manifest.text(), reverted.get().text());
         return layout.node().status().inactive()
                 ? StepState.needed(restore.get().problem(), changes)
-                : new StepState.UnknownUntil(StopMember.TITLE, "", changes);
+                : StopMember.awaited(changes);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.quorate.change.runtime.process;
 
+import dev.quorate.kernel.plan.Change;
+
 import dev.quorate.adapter.remote.PodLogLine;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.change.runtime.ForceFlag;
@@ -162,7 +164,7 @@ public final class ProcessRuntime extends InstalledRuntime implements HostInstal
             List<String> removal = List.of("delete " + file);
             return node.status().inactive()
                     ? StepState.needed(file + " exists", removal)
-                    : StepState.unknownUntil(StopMember.TITLE, removal);
+                    : StopMember.awaited(Change.all(removal));
         }
 
         @Override

@@ -1,5 +1,7 @@
 package dev.quorate.change.runtime.systemd;
 
+import dev.quorate.kernel.plan.Change;
+
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.change.step.member.StopMember;
@@ -23,7 +25,7 @@ public record RemoveService(Host host, ServiceSpec service) implements Step {
             return StepState.done(service.file() + " does not exist");
         }
         if (!host.services().status(service.unit()).inactive()) {
-            return StepState.unknownUntil(StopMember.TITLE, removal());
+            return StopMember.awaited(Change.all(removal()));
         }
         return StepState.needed(service.file() + " exists", removal());
     }

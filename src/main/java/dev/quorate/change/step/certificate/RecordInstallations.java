@@ -32,7 +32,7 @@ public record RecordInstallations(String cluster, PkiStore store, List<HostCerti
     @Override
     public StepState inspect() throws InterruptedException {
         if (!store.hasAuthority()) {
-            return StepState.unknownUntil(IssueCertificates.TITLE);
+            return StepState.unknownUntil(IssueCertificates.TITLE, "there is no CA in " + store.directory());
         }
         List<String> unrecorded = new ArrayList<>();
         for (PkiStore signer : stores()) {

@@ -42,7 +42,7 @@ public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean
         try (EtcdClient client = cluster.connect()) {
             return ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state
                     ? judge(state)
-                    : StepState.unknownUntil(AwaitHealthy.TITLE);
+                    : StepState.unknownUntil(AwaitHealthy.TITLE, "no member responds");
         }
     }
 
@@ -51,12 +51,12 @@ public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean
         Optional<Member> known = newcomer.among(members);
         if (known.isPresent()) {
             return parked && MoveFormerDataAside.hasLostJoin(newcomer, members)
-                    ? StepState.unknownUntil(MoveFormerDataAside.TITLE, List.of(command()))
+                    ? StepState.unknownUntil(MoveFormerDataAside.TITLE, "the host has the data of a join that has failed", List.of(command()))
                     : judge(known.get());
         }
         boolean hasData = hasData();
         if (hasData && parked) {
-            return StepState.unknownUntil(MoveFormerDataAside.TITLE);
+            return StepState.unknownUntil(MoveFormerDataAside.TITLE, "the host still has the data of a former member");
         }
         if (hasData) {
             return StepState.blocked(
@@ -69,7 +69,7 @@ public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean
             boolean planned = earlier.stream()
                     .anyMatch(other -> other.among(List.of(learner.get())).isPresent());
             return planned
-                    ? StepState.unknownUntil(PromoteMember.TITLE, List.of(command()))
+                    ? StepState.unknownUntil(PromoteMember.TITLE, "another member is still a learner", List.of(command()))
                     : anotherLearns(learner.get());
         }
         return judgeVotes(state);

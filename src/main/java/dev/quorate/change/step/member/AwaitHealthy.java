@@ -55,7 +55,7 @@ public record AwaitHealthy(
             return StepState.needed(nodes.get(states.indexOf(State.DEAD)).name() + " has exited");
         }
         if (!states.stream().allMatch(State.RUNNING::equals)) {
-            return StepState.unknownUntil("start member");
+            return StepState.unknownUntil("start member", Node.notRunning(nodes, states));
         }
         try (EtcdClient client = clients.connect(settings)) {
             return complaint(client).map(StepState::needed).orElseGet(StepState::done);

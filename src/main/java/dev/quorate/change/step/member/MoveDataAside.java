@@ -66,7 +66,7 @@ public final class MoveDataAside implements DestructiveStep {
             return refusal.get();
         }
         if (!status.inactive()) {
-            return new StepState.UnknownUntil(StopMember.TITLE, "", changes);
+            return StopMember.awaited(changes);
         }
         return StepState.needed("the member has data", changes);
     }

@@ -54,8 +54,8 @@ public record MoveFormerDataAside(JoiningMember newcomer, RunningCluster cluster
             }
         }
         StepState state = wrapped.inspect();
-        return state instanceof StepState.UnknownUntil(String step, String why, var changes)
-                ? StepState.needed("a former member is running there", changes)
+        return state instanceof StepState.UnknownUntil later
+                ? StepState.needed("a former member is running there", later.changes())
                 : state;
     }
 

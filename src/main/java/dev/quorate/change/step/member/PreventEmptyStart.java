@@ -56,7 +56,7 @@ public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
     @Override
     protected StepState judge(StartGuard.Presence found) throws InterruptedException {
         if (!found.hasLog() && !node.joined()) {
-            return StepState.unknownUntil(StartMember.TITLE);
+            return StepState.unknownUntil(StartMember.TITLE, "the member has no WAL in " + node.logDirectory());
         }
         if (new StartGuard(node).wouldRefuse(found)) {
             String reason = "the member is running and has no write-ahead log in " + node.logDirectory();

@@ -74,12 +74,12 @@ public final class PromoteMember implements Step {
         try (EtcdClient client = cluster.connect()) {
             Optional<Member> member = find(client);
             if (member.isEmpty()) {
-                return StepState.unknownUntil(AddMember.TITLE);
+                return StepState.unknownUntil(AddMember.TITLE, "the member is not in the member list");
             }
             data.connectInAdvance(client, member.get());
             if (!alive(member.get())) {
                 return newcomer.managed().isPresent()
-                        ? StepState.unknownUntil("start member")
+                        ? StepState.unknownUntil("start member", "the new member is not running")
                         : StepState.waiting("the learner becomes a voting member", AwaitMemberStart.TITLE);
             }
             if (member.get().learner()) {

@@ -1,5 +1,7 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.kernel.plan.Change;
+
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.cluster.data.OpenFiles;
 import dev.quorate.cluster.node.MemberStorage;
@@ -45,7 +47,7 @@ public record PurgeData(Node node) implements DestructiveStep {
             return refusal.get();
         }
         if (!status.inactive()) {
-            return StepState.unknownUntil(StopMember.TITLE, changes);
+            return StopMember.awaited(Change.all(changes));
         }
         return StepState.needed("the member has data", changes);
     }

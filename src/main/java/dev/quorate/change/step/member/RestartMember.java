@@ -261,10 +261,10 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         switch (judge(state, "the member must be restarted")) {
             case StepState.Needed _, StepState.Done _ -> {}
             case StepState.Blocked blocked -> throw blocked.failure();
-            case StepState.UnknownUntil(String step, String why, List<Change> changes) ->
+            case StepState.UnknownUntil later ->
                 throw OperatorException.of(
                         ExitCode.ERROR,
-                        "%s, but the step '%s' must be done first".formatted(why, step),
+                        later.obstacle(),
                         "run 'status' to check the members");
         }
     }

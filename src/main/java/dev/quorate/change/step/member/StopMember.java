@@ -1,5 +1,7 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.kernel.plan.Change;
+
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ServiceStatus.State;
@@ -66,6 +68,11 @@ public final class StopMember implements GuardedStep {
         return new StopMember(node, Optional.empty(), Purpose.OUTAGE, ofAll);
     }
 
+    /** The state of a step that can make {@code changes} only when its member has stopped. */
+    public static StepState awaited(List<Change> changes) {
+        return new StepState.UnknownUntil(TITLE, "etcd is running, and something else may have started it again", "", changes);
+    }
+
     @Override
     public StepLabel label() {
         return new StepLabel(TITLE, node.name());
@@ -91,8 +98,8 @@ public final class StopMember implements GuardedStep {
         return switch (status.state()) {
             case RUNNING ->
                 refusal()
-                        .map(refusal -> purpose == Purpose.AFTER_REMOVAL
-                                ? StepState.waiting("running", RemoveMember.TITLE)
+                        .<StepState>map(refusal -> purpose == Purpose.AFTER_REMOVAL
+                                ? new StepState.UnknownUntil(RemoveMember.TITLE, "the member is still in the member list", "running", List.of())
                                 : refusal)
                         .orElse(StepState.needed("running"));
             case PAUSED -> StepState.needed("paused");

@@ -39,8 +39,9 @@ public record WriteReadCheck(String cluster, List<Node> nodes, EtcdClientFactory
 
     @Override
     public StepState inspect() throws InterruptedException {
-        if (!Node.states(nodes).stream().allMatch(State.RUNNING::equals)) {
-            return StepState.unknownUntil(AwaitHealthy.TITLE);
+        List<State> states = Node.states(nodes);
+ if (!states.stream().allMatch(State.RUNNING::equals)) {
+            return StepState.unknownUntil(AwaitHealthy.TITLE, Node.notRunning(nodes, states));
         }
         try (EtcdClient client = clients.connect(settings)) {
             long revision = 0;

@@ -101,7 +101,7 @@ final class DefragmentMember implements Step {
         List<Change> changes = changes(state, self.get());
         return compacted.getAsBoolean()
                 ? StepState.needed(space.get().text() + "; will take " + about(space.get()) + disk(disk), changes)
-                : new StepState.UnknownUntil(CompactHistory.TITLE, "", changes);
+                : new StepState.UnknownUntil(CompactHistory.TITLE, "the history has not been compacted", "", changes);
     }
 
     /** The sizes that the last inspection has found. */

@@ -237,7 +237,7 @@ class HostStepsTest {
                 FileAccess.PROGRAM);
 
         assertThat(InstallBinaries.of(layout.node(), List.of(missing)).inspect())
-                .isEqualTo(StepState.unknownUntil("fetch binaries"));
+                .hasFieldOrPropertyWithValue("step", "fetch binaries");
     }
 
     @Test

@@ -177,7 +177,7 @@ class StepsTest {
         NodeFile file = new NodeFile(store.resolve("a.crt"), Path.of("/pki/a.crt"), FileAccess.PUBLIC);
 
         assertThat(new DistributeCertificates(host, List.of(file)).inspect())
-                .isEqualTo(StepState.unknownUntil("issue certificates", List.of("/pki/a.crt (0644)")));
+                .isEqualTo(StepState.unknownUntil("issue certificates", "a certificate is missing on this machine", List.of("/pki/a.crt (0644)")));
     }
 
     @Test
@@ -318,7 +318,7 @@ class StepsTest {
                 .line();
         host.answering(giving, "").answeringBeginning("sh -c 'processes_named() {", "same database\nsame log\n");
 
-        assertThat(step.inspect()).isEqualTo(new StepState.UnknownUntil("stop member", "", changes));
+        assertThat(step.inspect()).isEqualTo(StopMember.awaited(changes));
         host.withService("etcd", State.STOPPED);
         assertThat(step.inspect()).isEqualTo(StepState.needed("the member has data", changes));
         step.apply();

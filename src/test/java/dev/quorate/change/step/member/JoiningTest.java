@@ -113,7 +113,7 @@ class JoiningTest {
         assertThat(new AddMember(newcomer(3, 5), LivingMembers.living(cluster)).inspect())
                 .isEqualTo(StepState.done("already added, but not started yet"));
         assertThat(new PromoteMember(newcomer(3, 5), LivingMembers.living(cluster)).inspect())
-                .isEqualTo(StepState.unknownUntil("start member"));
+                .isEqualTo(StepState.unknownUntil("start member", "the new member is not running"));
     }
 
     @Test
@@ -218,7 +218,7 @@ class JoiningTest {
                         "/var/lib/etcd contains data of a member that has left prod",
                         "move its data aside on its host, or run: cluster down --member etcd4"));
         assertThat(new AddMember(newcomer(3, 5), LivingMembers.living(cluster), true, List.of()).inspect())
-                .isEqualTo(StepState.unknownUntil("move former data aside"));
+                .isEqualTo(StepState.unknownUntil("move former data aside", "the host still has the data of a former member"));
     }
 
     @Test

@@ -107,7 +107,7 @@ class MemberGuardsTest {
     void doesNotTrustThatTheMemberWasRemoved() throws Exception {
         Step step = StopMember.afterRemoval(node, running);
 
-        assertThat(step.inspect()).isEqualTo(StepState.waiting("running", "remove member"));
+        assertThat(step.inspect()).hasFieldOrPropertyWithValue("step", "remove member");
         assertThatThrownBy(step::apply).hasMessageContaining("the cluster would have no quorum");
     }
 

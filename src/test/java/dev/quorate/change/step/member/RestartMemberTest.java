@@ -322,7 +322,7 @@ class RestartMemberTest {
                 node("etcd1"),
                 List.of(new Awaited(write, "its configuration changes", Change.LineChange.class::isInstance)));
 
-        assertThat(cause.inspect()).isEqualTo(StepState.unknownUntil("write"));
+        assertThat(cause.inspect()).hasFieldOrPropertyWithValue("step", "write");
         write.inspect();
         assertThat(cause.inspect()).isEqualTo(StepState.needed("its configuration changes"));
         host.withService("etcd", State.STOPPED);

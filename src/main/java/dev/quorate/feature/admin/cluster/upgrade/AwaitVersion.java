@@ -30,7 +30,7 @@ record AwaitVersion(RunningCluster cluster, EtcdVersion version) implements Step
             RunningVersions running = RunningVersions.probe(client);
             return running.allRun(version)
                     ? complaint(running).map(StepState::needed).orElseGet(StepState::done)
-                    : StepState.unknownUntil("restart with other version");
+                    : StepState.unknownUntil("restart with other version", "not all members respond with etcd " + version);
         }
     }
 
