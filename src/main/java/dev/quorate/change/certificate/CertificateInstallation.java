@@ -185,7 +185,10 @@ public final class CertificateInstallation {
 
     /** {@code stage}, which a dry run leaves open while files are to be distributed: it would wait for each broken member. */
     public Stage afterDistribution(Stage stage) {
-        return stage.map(step -> Deferred.until(step, StepState.unknownUntil(DistributeCertificates.TITLE, "not all hosts have their certificates"), this::isDistributed));
+        return stage.map(step -> Deferred.until(
+                step,
+                StepState.unknownUntil(DistributeCertificates.TITLE, "not all hosts have their certificates"),
+                this::isDistributed));
     }
 
     private boolean isDistributed() {

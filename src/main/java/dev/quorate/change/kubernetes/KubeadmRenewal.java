@@ -87,7 +87,10 @@ public record KubeadmRenewal(String name, Selection selection, Optional<Repair> 
                 member -> renewals.stream().anyMatch(each -> each.target().equals(member) && each.hasRenewedAll()));
         return List.of(
                 Stage.parallel(renewals, step -> step),
-                Stage.of(Deferred.until(login, StepState.unknownUntil(RenewCertificates.TITLE, "not all certificates are renewed"), () -> areDone(renewals))),
+                Stage.of(Deferred.until(
+                        login,
+                        StepState.unknownUntil(RenewCertificates.TITLE, "not all certificates are renewed"),
+                        () -> areDone(renewals))),
                 start.map(step -> after(step, renewals, login)),
                 able.isEmpty() ? Stage.NONE : Stage.of(after(cluster.awaitHealthy(able), renewals, login)),
                 restart.map(step -> after(step, renewals, login)));
@@ -100,7 +103,9 @@ public record KubeadmRenewal(String name, Selection selection, Optional<Repair> 
     /** No client may be made before this machine has its new certificate: it would keep the old one. */
     private static Step after(Step step, List<RenewCertificates> renewals, CopyLogin login) {
         return Deferred.until(
-                step, StepState.unknownUntil(RenewCertificates.TITLE, "a node or this machine still has an old certificate"), () -> areDone(renewals) && login.inspect() instanceof StepState.Done);
+                step,
+                StepState.unknownUntil(RenewCertificates.TITLE, "a node or this machine still has an old certificate"),
+                () -> areDone(renewals) && login.inspect() instanceof StepState.Done);
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.quorate.change.membership;
 
-import dev.quorate.kernel.plan.StepState;
-
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.change.operation.OperationContext;
@@ -18,6 +16,7 @@ import dev.quorate.cluster.node.SettingsEdits;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
 import java.nio.file.Path;
@@ -83,7 +82,11 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
 
     private Step deferred(String title, SettingsEdits.JoinStep join) {
         List<String> foreseen = join.files().stream().map(Path::toString).toList();
-        return new Deferred(title, layout.host().name(), StepState.unknownUntil(AddMember.TITLE, "the member is not in the member list", foreseen), () -> known().flatMap(join.step()));
+        return new Deferred(
+                title,
+                layout.host().name(),
+                StepState.unknownUntil(AddMember.TITLE, "the member is not in the member list", foreseen),
+                () -> known().flatMap(join.step()));
     }
 
     /**

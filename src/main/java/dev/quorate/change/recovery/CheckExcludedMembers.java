@@ -5,6 +5,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
@@ -22,7 +23,7 @@ import java.util.Set;
  * @param names of those members
  * @param quorum number of members that the old cluster needs
  */
-record CheckExcludedMembers(RunningCluster others, Set<String> names, int quorum) implements CheckStep {
+record CheckExcludedMembers(RunningCluster others, Set<String> names, int quorum) implements CheckStep, GuardedStep {
 
     private static final Duration LIMIT = Duration.ofSeconds(5);
 

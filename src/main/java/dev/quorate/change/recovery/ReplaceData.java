@@ -43,7 +43,9 @@ final class ReplaceData implements DestructiveStep {
         }
         return switch (data.progress()) {
             case REPLACED -> StepState.done("has its new data");
-            case NOTHING -> new StepState.UnknownUntil(RestoreData.TITLE, "the restored data is missing on the host", "", data.changes());
+            case NOTHING ->
+                new StepState.UnknownUntil(
+                        RestoreData.TITLE, "the restored data is missing on the host", "", data.changes());
             case RESTORED -> whenReady();
         };
     }

@@ -1,7 +1,5 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.kernel.plan.StepState;
-
 import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.change.identity.CheckHostIdentity;
 import dev.quorate.change.kubernetes.ApiServers;
@@ -25,6 +23,7 @@ import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
@@ -280,7 +279,10 @@ final class RestoreStages {
 
     /** {@code step}, which a dry run cannot inspect before the data of {@code members} has been replaced. */
     private static Step afterwards(Step step, List<StagedData> members) {
-        return Deferred.until(step, StepState.unknownUntil(ReplaceData.TITLE, "not all members have their new data"), () -> replaced(members));
+        return Deferred.until(
+                step,
+                StepState.unknownUntil(ReplaceData.TITLE, "not all members have their new data"),
+                () -> replaced(members));
     }
 
     private static boolean replaced(List<StagedData> members) throws InterruptedException {

@@ -60,7 +60,10 @@ final class SaveStrayData extends InformedStep<List<Survivor>> {
     protected StepState judge(List<Survivor> found) throws InterruptedException {
         for (Survivor member : found) {
             if (member.node().status().alive()) {
-                return StepState.unknownUntil(FenceMember.TITLE, "etcd is still running on " + member.node().name(), List.of("save a snapshot in " + directory));
+                return StepState.unknownUntil(
+                        FenceMember.TITLE,
+                        "etcd is still running on " + member.node().name(),
+                        List.of("save a snapshot in " + directory));
             }
         }
         List<Path> files = found.stream().map(this::file).toList();

@@ -342,7 +342,8 @@ public record ReplaceMember(
     private List<Stage> afterLeaving(OperationContext cluster, List<Stage> joining) {
         AtomicBoolean left = new AtomicBoolean();
         return joining.stream()
-                .map(stage -> stage.map(step -> Deferred.until(step, RemoveMember.AWAITED, () -> hasLeft(cluster, left))))
+                .map(stage ->
+                        stage.map(step -> Deferred.until(step, RemoveMember.AWAITED, () -> hasLeft(cluster, left))))
                 .toList();
     }
 

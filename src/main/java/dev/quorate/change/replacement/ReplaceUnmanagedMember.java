@@ -113,7 +113,8 @@ public record ReplaceUnmanagedMember(
             return add;
         }
         return Deferred.until(
-                add, RemoveMember.AWAITED,
+                add,
+                RemoveMember.AWAITED,
                 () -> former.among(staying.probe().listed()).isEmpty());
     }
 

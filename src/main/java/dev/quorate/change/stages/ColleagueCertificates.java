@@ -83,7 +83,8 @@ record ColleagueCertificates(Map<String, StepState> states) {
                     .inspect();
         } catch (OperatorException e) {
             Tolerated.failure("read the certificates of " + member.name(), e);
-            return StepState.unknownUntil(DistributeCertificates.TITLE, e.failure().what());
+            return StepState.unknownUntil(
+                    DistributeCertificates.TITLE, e.failure().what());
         } catch (InterruptedException e) {
             throw new Interruption(e);
         }

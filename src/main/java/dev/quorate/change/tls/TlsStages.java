@@ -1,7 +1,5 @@
 package dev.quorate.change.tls;
 
-import dev.quorate.kernel.plan.StepState;
-
 import dev.quorate.change.clients.ClientStages;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
@@ -22,6 +20,7 @@ import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.TlsMode;
@@ -251,6 +250,7 @@ record TlsStages(
     }
 
     private static StepState otherPhase(List<String> foreseen) {
-        return StepState.unknownUntil(RecordTlsPhase.TITLE, "another phase of the switch to TLS is on record", foreseen);
+        return StepState.unknownUntil(
+                RecordTlsPhase.TITLE, "another phase of the switch to TLS is on record", foreseen);
     }
 }

@@ -1,8 +1,5 @@
 package dev.quorate.cluster.node;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.CommandResult;
@@ -31,6 +28,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**

@@ -1,8 +1,5 @@
 package dev.quorate.diagnosis.collect;
 
-import dev.quorate.cluster.node.ConfiguredMember;
-import dev.quorate.format.datadir.StoredIdentity;
-
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.job.CommandNotes;
@@ -10,9 +7,10 @@ import dev.quorate.cluster.home.ClusterDraft;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.node.ConfiguredMember;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.model.spec.MemberUrls;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,15 +38,11 @@ public record RenumberedHosts(ClusterHosts hosts, Clock working) {
         if (silent.isEmpty()) {
             return cluster;
         }
-        List<String> found = confirming(
-                draft.take(draft.newHostsOf(silent)),
-                silent,
-                TO_READ,
-layout -> hasMember(cluster, layout));
+        List<String> found =
+                confirming(draft.take(draft.newHostsOf(silent)), silent, TO_READ, layout -> hasMember(cluster, layout));
         KnownCluster moved = draft.take(draft.newHostsOf(found));
         if (!moved.equals(cluster)) {
-            CommandNotes.say(
-                    "found %s at the new address in the cluster file".formatted(String.join(", ", found)));
+            CommandNotes.say("found %s at the new address in the cluster file".formatted(String.join(", ", found)));
         }
         return moved;
     }
@@ -62,7 +56,10 @@ layout -> hasMember(cluster, layout));
     private static boolean hasMember(KnownCluster cluster, NodeLayout layout) throws InterruptedException {
         String member = layout.name();
         return ConfiguredMember.at(layout.node()).isOf(member, formerPeerUrl(cluster, member))
-                || layout.node().readIdentity().filter(data -> isOf(cluster, member, data)).isPresent();
+                || layout.node()
+                        .readIdentity()
+                        .filter(data -> isOf(cluster, member, data))
+                        .isPresent();
     }
 
     private static String formerPeerUrl(KnownCluster cluster, String member) {

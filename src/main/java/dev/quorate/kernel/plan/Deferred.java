@@ -1,7 +1,6 @@
 package dev.quorate.kernel.plan;
 
 import dev.quorate.base.time.Polling;
-import java.util.List;
 import java.util.Optional;
 
 /** A step that can be built or inspected only after an earlier one has run. */
@@ -46,10 +45,7 @@ public final class Deferred implements ForwardingStep {
     /** {@code step}, which is not inspected until {@code ready} holds. */
     public static Deferred until(Step step, StepState early, Polling.Condition ready) {
         Deferred deferred = new Deferred(
-                step.title(),
-                step.target(),
-                early,
-                () -> ready.holds() ? Optional.of(step) : Optional.empty());
+                step.title(), step.target(), early, () -> ready.holds() ? Optional.of(step) : Optional.empty());
         deferred.made = step;
         return deferred;
     }

@@ -65,7 +65,12 @@ final class StepRun {
             return finish(StepOutcome.unchanged(step, postponed(spared.get()), took()));
         }
         if (awaited.isPresent() && couldNotInspect(outcome)) {
-            return finish(StepOutcome.unchanged(step, StepState.unknownUntil(awaited.get(), outcome.failure().orElseThrow().failure().what()), took()));
+            return finish(StepOutcome.unchanged(
+                    step,
+                    StepState.unknownUntil(
+                            awaited.get(),
+                            outcome.failure().orElseThrow().failure().what()),
+                    took()));
         }
         return finish(outcome);
     }
@@ -116,10 +121,7 @@ final class StepRun {
     private StepOutcome applied(StepState open, StepGate gate) throws InterruptedException {
         if (open instanceof StepState.UnknownUntil later) {
             return failed(
-                    open,
-                    step.missingInput()
-                            .map(StepState.Blocked::failure)
-                            .orElseGet(later::failure));
+                    open, step.missingInput().map(StepState.Blocked::failure).orElseGet(later::failure));
         }
         if (checkpoint.heldUp()) {
             ReadScope.forget();
@@ -136,7 +138,7 @@ final class StepRun {
             case StepState.Done done when step.changes() -> StepOutcome.changed(step, open, took());
             case StepState.Done done -> StepOutcome.unchanged(step, done, took());
             case StepState.Needed needed -> failed(open, withoutEffect(needed.why()));
-case StepState.UnknownUntil later -> failed(open, withoutEffect(later.obstacle()));
+            case StepState.UnknownUntil later -> failed(open, withoutEffect(later.obstacle()));
             case StepState.Blocked blocked -> failed(open, blocked.failure());
         };
     }

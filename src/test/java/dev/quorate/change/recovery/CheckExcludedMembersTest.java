@@ -6,10 +6,12 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.testing.FakeCluster;
+import dev.quorate.testing.GuardTrial;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +65,25 @@ class CheckExcludedMembersTest {
                                 .singleElement()
                                 .asString()
                                 .contains("could not check", "ca.crt"));
+    }
+
+    @Test
+    void asksMembersAgainThatWereSilentInThePreview() {
+        var trial = new GuardTrial();
+        var silent = new FakeCluster(B, C);
+        members.answering(B, 2, 2, 9).answering(C, 3, 2, 9);
+        RunningCluster standard = step().others();
+        long silence = ReadScope.now();
+        var remembering = new RunningCluster(
+                "test",
+                _ -> ReadScope.current().orElseThrow().acceptsSilence(silence) ? silent : members,
+                standard.settings(),
+                standard.polling());
+
+        StepState found = trial.after(
+                CheckExcludedMembers.class, () -> new CheckExcludedMembers(remembering, Set.of("b", "c"), 2), () -> {});
+
+        assertThat(found).isInstanceOf(StepState.Blocked.class);
     }
 
     private CheckExcludedMembers step(String... names) {

@@ -1,11 +1,10 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.cluster.home.ClusterDirectory;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.HostedCluster;
 import dev.quorate.testing.hosts.KilledConsole;

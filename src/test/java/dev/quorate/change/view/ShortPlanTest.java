@@ -178,8 +178,10 @@ class ShortPlanTest {
         List<Stage> stages = Stream.concat(
                         Stream.of(first),
                         IntStream.range(0, later)
-                                .mapToObj(number ->
-                                        new Found("step " + number, "etcd1", StepState.unknownUntil("remove member", "too early"))))
+                                .mapToObj(number -> new Found(
+                                        "step " + number,
+                                        "etcd1",
+                                        StepState.unknownUntil("remove member", "too early"))))
                 .map(Stage::of)
                 .toList();
         PlanReport report =

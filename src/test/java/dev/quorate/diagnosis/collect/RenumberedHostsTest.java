@@ -1,8 +1,5 @@
 package dev.quorate.diagnosis.collect;
 
-import dev.quorate.cluster.node.ConfiguredMember;
-import dev.quorate.format.datadir.StoredIdentity;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Member;
@@ -10,11 +7,9 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.RecordCopies;
-import dev.quorate.format.datadir.DataDirectory;
-import dev.quorate.format.datadir.LogEnd;
-import dev.quorate.format.datadir.LogPosition;
+import dev.quorate.cluster.node.ConfiguredMember;
 import dev.quorate.format.datadir.MemberDatabase;
-import dev.quorate.format.datadir.MemberLog;
+import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.model.spec.file.ClusterFile;
 import java.nio.file.Path;
@@ -68,7 +63,8 @@ class RenumberedHostsTest {
 
     @Test
     void aConfigurationNeedsTheNameAndTheFormerPeerUrl() {
-        var found = new ConfiguredMember("ETCD_NAME=etcd1\nETCD_INITIAL_CLUSTER=etcd1=https://10.0.0.1:23800,etcd2=https://10.0.0.2:23800\n");
+        var found = new ConfiguredMember(
+                "ETCD_NAME=etcd1\nETCD_INITIAL_CLUSTER=etcd1=https://10.0.0.1:23800,etcd2=https://10.0.0.2:23800\n");
 
         assertThat(found.isOf("etcd1", "https://10.0.0.1:23800")).isTrue();
         assertThat(found.isOf("etcd2", "https://10.0.0.2:23800")).isFalse();
@@ -80,7 +76,6 @@ class RenumberedHostsTest {
         var stored = new StoredCluster(
                 Optional.empty(), 10, 2, List.of(writer), false, List.of(), Map.of(), List.of(), 0, 0);
         var database = new MemberDatabase(10, Optional.empty(), 20_000, stored);
-        return RenumberedHosts.isOf(
-                cluster, "etcd1", new StoredIdentity(memberId, clusterId, Optional.of(database)));
+        return RenumberedHosts.isOf(cluster, "etcd1", new StoredIdentity(memberId, clusterId, Optional.of(database)));
     }
 }

@@ -45,11 +45,15 @@ class ForwardingStepTest {
     @MethodSource("methods")
     void forwardsEveryMethodOfAStep(Method method) throws Exception {
         ForwardingStep plain = () -> recording;
-        Step built = new Deferred("text", "text", StepState.unknownUntil("earlier", "too early"), () -> Optional.of(recording));
+        Step built = new Deferred(
+                "text", "text", StepState.unknownUntil("earlier", "too early"), () -> Optional.of(recording));
         built.inspect();
 
         for (Step wrapper : List.of(
-                plain, built, new RememberingStep(recording), Deferred.until(recording, StepState.unknownUntil("earlier", "too early"), () -> true))) {
+                plain,
+                built,
+                new RememberingStep(recording),
+                Deferred.until(recording, StepState.unknownUntil("earlier", "too early"), () -> true))) {
             calls.clear();
 
             assertThat(method.invoke(wrapper)).isEqualTo(ANSWERS.get(method.getReturnType()));

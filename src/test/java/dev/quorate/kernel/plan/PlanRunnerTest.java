@@ -261,7 +261,8 @@ class PlanRunnerTest {
     @Test
     void aPreviewOnlyLooks() {
         Plan plan = plan(
-                Stage.of(step("a", StepState.needed("is missing"))), Stage.of(step("b", StepState.unknownUntil("a", "too early"))));
+                Stage.of(step("a", StepState.needed("is missing"))),
+                Stage.of(step("b", StepState.unknownUntil("a", "too early"))));
 
         PlanReport report = runner.preview(plan, PlanListener.NONE);
 

@@ -1,7 +1,5 @@
 package dev.quorate.change.runtime.process;
 
-import dev.quorate.kernel.plan.Change;
-
 import dev.quorate.adapter.remote.PodLogLine;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.change.runtime.ForceFlag;
@@ -24,6 +22,7 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RunReports;
 import dev.quorate.cluster.node.ServiceUnit;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

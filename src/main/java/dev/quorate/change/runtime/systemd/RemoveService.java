@@ -1,10 +1,9 @@
 package dev.quorate.change.runtime.systemd;
 
-import dev.quorate.kernel.plan.Change;
-
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.change.step.member.StopMember;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

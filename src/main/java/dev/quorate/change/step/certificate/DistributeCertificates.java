@@ -112,7 +112,9 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
             return harm.get();
         }
         if (!files.stream().allMatch(file -> Files.exists(file.source()))) {
-            return unwritable(files).orElse(StepState.unknownUntil(IssueCertificates.TITLE, "a certificate is missing on this machine", texts(files)));
+            return unwritable(files)
+                    .orElse(StepState.unknownUntil(
+                            IssueCertificates.TITLE, "a certificate is missing on this machine", texts(files)));
         }
         Set<Path> issued = awaited.get();
         List<NodeFile> missing = missing(present);

@@ -1,7 +1,6 @@
 package dev.quorate.change.step.host;
 
 import dev.quorate.cluster.node.ConfiguredMember;
-
 import dev.quorate.cluster.node.HostNeeds;
 import dev.quorate.cluster.node.MemberMove;
 import dev.quorate.cluster.node.Node;

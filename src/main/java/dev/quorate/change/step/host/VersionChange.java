@@ -24,7 +24,8 @@ final class VersionChange {
 
     /** The state of the step while this machine does not have the new binaries. */
     StepState untilFetched() throws InterruptedException {
-        return new StepState.UnknownUntil(FetchBinaries.TITLE, "this machine does not have the new binaries", "", changes());
+        return new StepState.UnknownUntil(
+                FetchBinaries.TITLE, "this machine does not have the new binaries", "", changes());
     }
 
     /** None if the version stays the same, or if there is no etcd that runs. */

@@ -51,7 +51,10 @@ public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean
         Optional<Member> known = newcomer.among(members);
         if (known.isPresent()) {
             return parked && MoveFormerDataAside.hasLostJoin(newcomer, members)
-                    ? StepState.unknownUntil(MoveFormerDataAside.TITLE, "the host has the data of a join that has failed", List.of(command()))
+                    ? StepState.unknownUntil(
+                            MoveFormerDataAside.TITLE,
+                            "the host has the data of a join that has failed",
+                            List.of(command()))
                     : judge(known.get());
         }
         boolean hasData = hasData();
@@ -69,7 +72,8 @@ public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean
             boolean planned = earlier.stream()
                     .anyMatch(other -> other.among(List.of(learner.get())).isPresent());
             return planned
-                    ? StepState.unknownUntil(PromoteMember.TITLE, "another member is still a learner", List.of(command()))
+                    ? StepState.unknownUntil(
+                            PromoteMember.TITLE, "another member is still a learner", List.of(command()))
                     : anotherLearns(learner.get());
         }
         return judgeVotes(state);

@@ -1,12 +1,11 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.kernel.plan.Change;
-
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.cluster.data.OpenFiles;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.start.StorageProblem;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;

@@ -26,7 +26,8 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
     public static final String TITLE = "remove member";
 
     /** The state of a step that needs the member to have left. */
-    public static final StepState AWAITED = StepState.unknownUntil(TITLE, "the former member is still in the member list");
+    public static final StepState AWAITED =
+            StepState.unknownUntil(TITLE, "the former member is still in the member list");
 
     @Override
     public Optional<Node> affected() {

@@ -262,10 +262,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
             case StepState.Needed _, StepState.Done _ -> {}
             case StepState.Blocked blocked -> throw blocked.failure();
             case StepState.UnknownUntil later ->
-                throw OperatorException.of(
-                        ExitCode.ERROR,
-                        later.obstacle(),
-                        "run 'status' to check the members");
+                throw OperatorException.of(ExitCode.ERROR, later.obstacle(), "run 'status' to check the members");
         }
     }
 

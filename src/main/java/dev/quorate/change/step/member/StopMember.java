@@ -1,7 +1,5 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.kernel.plan.Change;
-
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ServiceStatus.State;
@@ -11,6 +9,7 @@ import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.node.UnitHook;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -70,7 +69,8 @@ public final class StopMember implements GuardedStep {
 
     /** The state of a step that can make {@code changes} only when its member has stopped. */
     public static StepState awaited(List<Change> changes) {
-        return new StepState.UnknownUntil(TITLE, "etcd is running, and something else may have started it again", "", changes);
+        return new StepState.UnknownUntil(
+                TITLE, "etcd is running, and something else may have started it again", "", changes);
     }
 
     @Override
@@ -99,7 +99,11 @@ public final class StopMember implements GuardedStep {
             case RUNNING ->
                 refusal()
                         .<StepState>map(refusal -> purpose == Purpose.AFTER_REMOVAL
-                                ? new StepState.UnknownUntil(RemoveMember.TITLE, "the member is still in the member list", "running", List.of())
+                                ? new StepState.UnknownUntil(
+                                        RemoveMember.TITLE,
+                                        "the member is still in the member list",
+                                        "running",
+                                        List.of())
                                 : refusal)
                         .orElse(StepState.needed("running"));
             case PAUSED -> StepState.needed("paused");

@@ -40,7 +40,7 @@ public record WriteReadCheck(String cluster, List<Node> nodes, EtcdClientFactory
     @Override
     public StepState inspect() throws InterruptedException {
         List<State> states = Node.states(nodes);
- if (!states.stream().allMatch(State.RUNNING::equals)) {
+        if (!states.stream().allMatch(State.RUNNING::equals)) {
             return StepState.unknownUntil(AwaitHealthy.TITLE, Node.notRunning(nodes, states));
         }
         try (EtcdClient client = clients.connect(settings)) {

@@ -177,7 +177,10 @@ class StepsTest {
         NodeFile file = new NodeFile(store.resolve("a.crt"), Path.of("/pki/a.crt"), FileAccess.PUBLIC);
 
         assertThat(new DistributeCertificates(host, List.of(file)).inspect())
-                .isEqualTo(StepState.unknownUntil("issue certificates", "a certificate is missing on this machine", List.of("/pki/a.crt (0644)")));
+                .isEqualTo(StepState.unknownUntil(
+                        "issue certificates",
+                        "a certificate is missing on this machine",
+                        List.of("/pki/a.crt (0644)")));
     }
 
     @Test

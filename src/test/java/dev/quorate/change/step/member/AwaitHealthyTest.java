@@ -72,7 +72,8 @@ class AwaitHealthyTest {
     void waitsForNobodyWhoIsStillToBeStarted() throws Exception {
         second.withService("etcd", State.STOPPED);
 
-        assertThat(awaiting(ledBy(NONE), _ -> {}).inspect()).isEqualTo(StepState.unknownUntil("start member", "etcd is not running on etcd2"));
+        assertThat(awaiting(ledBy(NONE), _ -> {}).inspect())
+                .isEqualTo(StepState.unknownUntil("start member", "etcd is not running on etcd2"));
     }
 
     @Test

@@ -51,7 +51,11 @@ class FreshGuardsTest {
     void aStepThatIsBuiltLateReadsAfreshToo() {
         StepState found = trial.after(
                 PurgeData.class,
-                () -> new Deferred("purge data", "etcd1", StepState.unknownUntil("earlier", "too early"), () -> Optional.of(new PurgeData(node))),
+                () -> new Deferred(
+                        "purge data",
+                        "etcd1",
+                        StepState.unknownUntil("earlier", "too early"),
+                        () -> Optional.of(new PurgeData(node))),
                 trial::startMember);
 
         assertThat(found).isInstanceOf(StepState.UnknownUntil.class).asString().contains(StopMember.TITLE);

@@ -218,7 +218,8 @@ class JoiningTest {
                         "/var/lib/etcd contains data of a member that has left prod",
                         "move its data aside on its host, or run: cluster down --member etcd4"));
         assertThat(new AddMember(newcomer(3, 5), LivingMembers.living(cluster), true, List.of()).inspect())
-                .isEqualTo(StepState.unknownUntil("move former data aside", "the host still has the data of a former member"));
+                .isEqualTo(StepState.unknownUntil(
+                        "move former data aside", "the host still has the data of a former member"));
     }
 
     @Test

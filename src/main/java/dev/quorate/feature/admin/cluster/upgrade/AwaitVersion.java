@@ -30,7 +30,8 @@ record AwaitVersion(RunningCluster cluster, EtcdVersion version) implements Step
             RunningVersions running = RunningVersions.probe(client);
             return running.allRun(version)
                     ? complaint(running).map(StepState::needed).orElseGet(StepState::done)
-                    : StepState.unknownUntil("restart with other version", "not all members respond with etcd " + version);
+                    : StepState.unknownUntil(
+                            "restart with other version", "not all members respond with etcd " + version);
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.diagnosis.collect.RenumberedHosts;
-
 import dev.quorate.change.certificate.AddAuthority;
 import dev.quorate.change.kubernetes.KubeadmRenewal;
 import dev.quorate.change.recovery.AuthorityRepair;
@@ -12,6 +10,7 @@ import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.diagnosis.collect.RenumberedHosts;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -56,7 +55,8 @@ public record CertificateRecoveryCommands(SharedServices shared, ClusterChoice c
     }
 
     private void recover(Invocation invocation) throws Exception {
-        KnownCluster cluster = new RenumberedHosts(shared.clusterHosts(), shared.working()).find(choice.cluster(invocation));
+        KnownCluster cluster =
+                new RenumberedHosts(shared.clusterHosts(), shared.working()).find(choice.cluster(invocation));
         new ClusterCertificates(cluster.spec()).requireUsed();
         invocation.get(RecoveryCommands.WITHOUT).forEach(cluster::member);
         MemberOwner.require(OwnerTask.REPAIR_CERTIFICATES, cluster.spec());
