@@ -6,6 +6,7 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.kernel.finding.Findings;
 import dev.quorate.model.application.PatroniLockout;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.session.clients.SeenApplication;
 import dev.quorate.session.health.MemberState;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds a Patroni that is too old to start with this etcd. It keeps working while it runs, so nothing else shows that. */
+/** Finds a Patroni that is too old for this etcd. It can keep working while it runs, so nothing else shows that. */
 public final class PatroniVersionCheck {
 
     private PatroniVersionCheck() {}
@@ -42,7 +43,10 @@ public final class PatroniVersionCheck {
         return cluster.state().members().stream()
                 .flatMap(member -> member.status().map(EndpointStatus::version).flatMap(EtcdVersion::parse).stream()
                         .map(version -> new PatroniLockout(
-                                version, cluster.store().authentication(), certificates(cluster.evidence(), member))));
+                                version,
+                                cluster.store().authentication(),
+                                certificates(cluster.evidence(), member),
+                                jwt(cluster.evidence(), member))));
     }
 
     private static Optional<Boolean> certificates(ClusterEvidence evidence, MemberState member) {
@@ -55,5 +59,15 @@ public final class PatroniVersionCheck {
                                 .runs()
                                 .cluster()
                                 .map(spec -> spec.tls().clients() == TlsMode.MUTUAL)));
+    }
+
+    private static boolean jwt(ClusterEvidence evidence, MemberState member) {
+        return PatroniLockout.isJwt(evidence.settings()
+                .effective(member.name(), Setting.AUTH_TOKEN)
+                .map(SettingEntry::value)
+                .or(() -> evidence.site()
+                        .runs()
+                        .cluster()
+                        .map(spec -> spec.configuration().options().get(Setting.AUTH_TOKEN))));
     }
 }

@@ -12,12 +12,15 @@ import java.util.stream.Collectors;
 
 /**
  * Decides whether a member of etcd locks out an older Patroni, which lists the members before it logs in. Newer releases of etcd refuse that.
- * With {@code client-cert-auth}, they take the certificate of their own JSON gateway for a login, so the request passes.
+ * With {@code client-cert-auth}, they take the certificate of their own JSON gateway for a login, so the request passes. But they also
+ * require a login to renew a lease, for which that Patroni gets no new token. A simple token does not expire while it is used, but a JWT does.
  *
  * @param authentication whether it is enabled; empty if that is not known
  * @param certificates whether the member has {@code client-cert-auth}; empty if that is not known
+ * @param jwt whether the member is known to issue JWT tokens
  */
-public record PatroniLockout(EtcdVersion etcd, Optional<Boolean> authentication, Optional<Boolean> certificates) {
+public record PatroniLockout(
+        EtcdVersion etcd, Optional<Boolean> authentication, Optional<Boolean> certificates, boolean jwt) {
 
     /** The first release of each minor version that requires a login for the member list. These three even require the role root (etcd#21516). */
     private static final List<EtcdVersion> FIRST =
@@ -36,7 +39,12 @@ public record PatroniLockout(EtcdVersion etcd, Optional<Boolean> authentication,
                         settings.list(Setting.ADVERTISE_CLIENT_URLS),
                         Optional.of(settings.get(Setting.CLIENT_CERT_AUTH)
                                 .filter(Boolean::parseBoolean)
-                                .isPresent())));
+                                .isPresent())),
+                isJwt(settings.get(Setting.AUTH_TOKEN)));
+    }
+
+    public static boolean isJwt(Optional<String> authToken) {
+        return authToken.filter(value -> value.startsWith("jwt")).isPresent();
     }
 
     /** {@code configured} has no effect on a URL without TLS. */
@@ -45,7 +53,7 @@ public record PatroniLockout(EtcdVersion etcd, Optional<Boolean> authentication,
     }
 
     public PatroniLockout withAuthentication(Optional<Boolean> enabled) {
-        return new PatroniLockout(etcd, enabled, certificates);
+        return new PatroniLockout(etcd, enabled, certificates, jwt);
     }
 
     /** False if every version of Patroni is known to get in. */
@@ -54,7 +62,7 @@ public record PatroniLockout(EtcdVersion etcd, Optional<Boolean> authentication,
     }
 
     private boolean refusesOld() {
-        return authentication.orElse(true) && !certificates.orElse(false) && etcd.atLeast(firstRefusing());
+        return authentication.orElse(true) && (jwt || !certificates.orElse(false)) && etcd.atLeast(firstRefusing());
     }
 
     private boolean requiresRoot() {
@@ -84,7 +92,8 @@ public record PatroniLockout(EtcdVersion etcd, Optional<Boolean> authentication,
     /** A note if an upgrade of etcd would lock {@code nodes} out. */
     public Optional<Finding> beforeUpgrade(String patroni, List<PatroniMember> nodes) {
         return authentication
-                .flatMap(_ -> new PatroniLockout(firstRefusing(), authentication, certificates).ofOld(patroni, nodes))
+                .flatMap(_ ->
+                        new PatroniLockout(firstRefusing(), authentication, certificates, jwt).ofOld(patroni, nodes))
                 .map(later -> Finding.note(later.message(), "before etcd gets that or a newer version, " + UPGRADE));
     }
 
@@ -125,10 +134,12 @@ public record PatroniLockout(EtcdVersion etcd, Optional<Boolean> authentication,
     }
 
     private String consequence() {
-        return "etcd %s %s%s: after Patroni's next restart, PostgreSQL stays down"
-                .formatted(
-                        etcd,
-                        authentication.isPresent() ? "with authentication" : "if authentication is enabled (unknown)",
-                        certificates.isPresent() ? "" : ", unless client-cert-auth is set (unknown)");
+        String server = "etcd " + etcd
+                + (authentication.isPresent() ? " with authentication" : " if authentication is enabled (unknown)");
+        if (jwt) {
+            return server + ": when its JWT token expires, Patroni demotes its primary";
+        }
+        return server + (certificates.isPresent() ? "" : ", unless client-cert-auth is set (unknown)")
+                + ": after Patroni's next restart, PostgreSQL stays down";
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.KeyValue;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -59,10 +61,23 @@ class PatroniLockoutTest {
         var lockout = new PatroniLockout(
                 EtcdVersion.parse(etcd).orElseThrow(),
                 Optional.ofNullable(authentication),
-                Optional.ofNullable(certificates));
+                Optional.ofNullable(certificates),
+                false);
 
         assertThat(lockout.warning("Patroni", List.of(new PatroniMember("pg1", patroni)))
                         .orElse(""))
                 .matches(expected);
+    }
+
+    @Test
+    void clientCertificatesDoNotHelpWithTokensThatExpire() {
+        var etcd = new EtcdVersion(3, 5, 30);
+        NodeSettings mutual = NodeSettings.NONE.with(Setting.CLIENT_CERT_AUTH, true);
+        List<PatroniMember> nodes = List.of(new PatroniMember("pg1", "4.0.7"));
+
+        assertThat(PatroniLockout.of(etcd, mutual).warning("Patroni", nodes)).isEmpty();
+        assertThat(PatroniLockout.of(etcd, mutual.with(Setting.AUTH_TOKEN, "jwt,ttl=5m"))
+                        .warning("Patroni", nodes))
+                .hasValueSatisfying(text -> assertThat(text).contains("demotes its primary"));
     }
 }

@@ -18,6 +18,7 @@ import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.Visible;
 import dev.quorate.model.application.PatroniLockout;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRevocations;
 import dev.quorate.model.spec.TlsMode;
@@ -99,8 +100,10 @@ record CutOffNotice(SharedServices shared) {
                             .flatMap(member -> member.clientUrls().stream())
                             .toList(),
                     requiresCertificates());
+            boolean jwt = PatroniLockout.isJwt(cluster()
+                    .map(known -> known.spec().configuration().options().get(Setting.AUTH_TOKEN)));
             return state.versions().keySet().stream()
-                    .map(version -> new PatroniLockout(version, Optional.of(true), certificates))
+                    .map(version -> new PatroniLockout(version, Optional.of(true), certificates, jwt))
                     .filter(PatroniLockout::isPossible)
                     .limit(1)
                     .flatMap(lockout ->
