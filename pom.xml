@@ -476,6 +476,10 @@
           <runOrder>reversealphabetical</runOrder>
           <argLine>@src/test/jvm.options -Dquorate.fork=${surefire.forkNumber}</argLine>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          <environmentVariables>
+            <!-- Tests use the builds of etcd that are in the cache. -->
+            <QUORATE_ETCD_RELEASES>none</QUORATE_ETCD_RELEASES>
+          </environmentVariables>
           <trimStackTrace>true</trimStackTrace>
           <includes>
             <include>**/*IT.java</include>

@@ -41,6 +41,7 @@ public final class Program {
 
     public Program(Path home) {
         environment.put("QUORATE_HOME", home.toString());
+        environment.put("QUORATE_ETCD_RELEASES", "none");
     }
 
     /** Tells {@code notes} at once what standard error gets. */

@@ -57,7 +57,7 @@ public record LocalSalvageTools(Host here, EtcdBinaries binaries, EtcdVersion ve
         Optional<EtcdVersion> release = EtcdBinaries.releaseOf(version);
         if (found.isEmpty() && release.isPresent()) {
             binaries.download(release).ifPresent(notes);
-            binaries.obtain(release);
+            binaries.obtain(release, notes);
             found = find(search);
         }
         return found.orElseThrow(() -> OperatorException.of(

@@ -7,6 +7,9 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.binary.EtcdBinaries;
+import dev.quorate.cluster.binary.EtcdBuild;
+import dev.quorate.cluster.binary.EtcdProgram;
+import dev.quorate.cluster.binary.HostRelease;
 import dev.quorate.cluster.node.MemberPrograms;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.OwnerTask;
@@ -31,6 +34,9 @@ public final class HostRestoreTools {
     private final Map<String, RestoreTool> restoreTools = new ConcurrentHashMap<>();
 
     private final Map<String, Path> servers = new ConcurrentHashMap<>();
+
+    /** By version and architecture. */
+    private final Map<String, HostRelease> releases = new ConcurrentHashMap<>();
 
     public HostRestoreTools(EtcdBinaries binaries) {
         this.binaries = binaries;
@@ -65,10 +71,16 @@ public final class HostRestoreTools {
                         .filter(tool -> fitsMember(tool, node))
                         .isEmpty()
                 && installed(node).isEmpty()
-                && !binaries.place(version, node.host().facts().releaseArchitecture())
-                        .resolve(RestoreTool.nameIn(version))
-                        .toFile()
-                        .exists();
+                && !release(version, node.host()).has(RestoreTool.nameIn(version));
+    }
+
+    /** Says which build {@code node} gets if it has no programs of its own; empty if that is the preferred one in the cache. */
+    public Optional<String> source(Node node) throws InterruptedException {
+        HostRelease release = release(node.version(), node.host());
+        String tool = RestoreTool.nameIn(node.version());
+        return release.has(tool) && !release.isSubstituteOn(node.host())
+                ? Optional.empty()
+                : Optional.of(release.describe(tool, node.host()));
     }
 
     /** @param free a directory on the host that the program may be copied to */
@@ -108,7 +120,11 @@ public final class HostRestoreTools {
             if (e.failure().exitCode() != ExitCode.ERROR) {
                 throw e;
             }
-            copy("etcd", programs.version().orElseThrow(() -> e), node.host(), free);
+            EtcdVersion version = programs.version().orElseThrow(() -> e);
+            copy("etcd", version, node.host(), free);
+            if (EtcdProgram.versionOfPresent(node.host(), free.resolve("etcd")).isEmpty()) {
+                throw notRunning("etcd", release(version, node.host()), free);
+            }
             return free.resolve("etcd");
         }
     }
@@ -163,24 +179,27 @@ public final class HostRestoreTools {
                                     .plus("; or ", e.failure().next())),
                     e);
         }
-        return in(host, free, version)
-                .orElseThrow(() -> OperatorException.of(
-                        ExitCode.ERROR,
-                        "%s cannot be run from %s".formatted(name, free),
-                        "install %s %s on the host".formatted(name, version)));
+        HostRelease release = release(version, host);
+        return in(host, free, version).orElseThrow(() -> notRunning(name, release, free));
+    }
+
+    private static OperatorException notRunning(String name, HostRelease release, Path free) {
+        EtcdBuild build = EtcdBuild.in(release.directory());
+        return OperatorException.of(
+                ExitCode.ERROR,
+                "%s cannot be run from %s; it is %s".formatted(name, free, build.description()),
+                "install %s %s on the host".formatted(name, release.version())
+                        + (build == EtcdBuild.OFFICIAL
+                                ? ""
+                                : ", or set QUORATE_ETCD_RELEASES to a mirror of the official releases"));
     }
 
     private void copy(String name, EtcdVersion version, Host host, Path free) throws InterruptedException {
-        host.files().link(program(name, version, host.facts().releaseArchitecture()), free.resolve(name));
+        host.files().link(release(version, host).provide(name, host), free.resolve(name));
     }
 
-    /** The program on the operator's machine. Hosts wait for each other here, so that it is fetched only once. */
-    private synchronized Path program(String name, EtcdVersion version, String architecture)
-            throws InterruptedException {
-        Path program = binaries.place(version, architecture).resolve(name);
-        if (!program.toFile().exists()) {
-            binaries.fetch(version, architecture);
-        }
-        return program;
+    private HostRelease release(EtcdVersion version, Host host) throws InterruptedException {
+        String architecture = host.facts().releaseArchitecture();
+        return releases.computeIfAbsent(version + " " + architecture, _ -> binaries.release(version, architecture));
     }
 }

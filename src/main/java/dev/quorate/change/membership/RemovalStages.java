@@ -4,6 +4,7 @@ import dev.quorate.change.identity.CheckHostIdentity;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.program.EtcdSource;
+import dev.quorate.change.step.host.InstalledBuild;
 import dev.quorate.change.step.host.RemoveFiles;
 import dev.quorate.change.step.host.RemoveFirewallRules;
 import dev.quorate.change.step.host.RemoveGroup;
@@ -96,7 +97,11 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
     }
 
     private static List<Path> programs(NodeLayout layout) {
-        return Stream.concat(layout.programs().stream(), Stream.of(EtcdSource.uploaded(layout)))
+        return Stream.concat(
+                        layout.programs().stream(),
+                        Stream.of(
+                                EtcdSource.uploaded(layout),
+                                InstalledBuild.checksums(layout.node().program().etcd())))
                 .toList();
     }
 

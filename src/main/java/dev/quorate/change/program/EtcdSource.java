@@ -1,6 +1,8 @@
 package dev.quorate.change.program;
 
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.step.host.CheckArchive;
 import dev.quorate.change.step.host.CheckBinaries;
@@ -12,6 +14,7 @@ import dev.quorate.change.step.host.InstallPackage;
 import dev.quorate.change.step.host.SupplyEtcd;
 import dev.quorate.change.step.host.UnpackArchive;
 import dev.quorate.cluster.binary.EtcdBinaries;
+import dev.quorate.cluster.binary.HostRelease;
 import dev.quorate.cluster.binary.InstalledEtcd;
 import dev.quorate.cluster.binary.ProgramChoice;
 import dev.quorate.cluster.node.Node;
@@ -19,6 +22,7 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.NodeProgram;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.EtcdSpec.Source;
 import java.nio.file.Files;
@@ -30,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** How etcd gets onto the hosts of a cluster. */
@@ -47,6 +52,7 @@ public final class EtcdSource {
     private final Map<String, ProgramChoice> packed = new LinkedHashMap<>();
     private final Map<String, CheckPackage> packageChecks = new HashMap<>();
     private final Map<String, Step> uploads = new HashMap<>();
+    private final Map<String, HostRelease> releases = new ConcurrentHashMap<>();
 
     public EtcdSource(EtcdSpec spec, OperationTools tools) {
         this.spec = spec;
@@ -55,7 +61,8 @@ public final class EtcdSource {
         for (String program : spec.programs()) {
             packed.put(
                     program,
-                    new ProgramChoice(architecture -> directory(architecture).resolve(program), binaries.packed()));
+                    new ProgramChoice(
+                            architecture -> directory(architecture).resolve(program), binaries.packed(), !isFile()));
         }
     }
 
@@ -69,17 +76,40 @@ public final class EtcdSource {
         };
     }
 
-    /** Downloads or unpacks etcd on the operator's machine, for the architectures of {@code hosts}. */
-    public Stage preparation(List<Host> hosts) {
+    /** Downloads or unpacks etcd on the operator's machine, for the architectures of {@code members}. */
+    public Stage preparation(List<NodeLayout> members) {
+        List<Host> hosts = members.stream().map(NodeLayout::host).toList();
         List<Step> steps = new ArrayList<>();
         for (String architecture : ARCHITECTURES) {
-            if (spec.source() instanceof Source.Release) {
-                steps.add(new ForArchitecture(
-                        architecture, hosts, new FetchBinaries(binaries, spec.version(), architecture)));
+            if (spec.source() instanceof Source.Release && !hosts.isEmpty()) {
+                var fetch = new FetchBinaries(
+                        release(architecture),
+                        hosts.getFirst(),
+                        () -> ParallelWork.onHosts(members, layout -> lacksPrograms(layout, architecture))
+                                .contains(true));
+                steps.add(new ForArchitecture(architecture, hosts, fetch));
             }
             unpacking(architecture).ifPresent(archive -> steps.add(new ForArchitecture(architecture, hosts, archive)));
         }
         return new Stage(FetchBinaries.TITLE, Stage.Order.ONE_BY_ONE, steps);
+    }
+
+    private HostRelease release(String architecture) {
+        return releases.computeIfAbsent(architecture, _ -> binaries.release(spec.version(), architecture));
+    }
+
+    private boolean lacksPrograms(NodeLayout layout, String architecture) throws InterruptedException {
+        try {
+            Optional<Step> tools = toolsFor(layout);
+            return layout.host().facts().releaseArchitecture().equals(architecture)
+                    && (isOpen(stepFor(layout)) || (tools.isPresent() && isOpen(tools.get())));
+        } catch (OperatorException _) {
+            return true; // the step that installs them reports the error
+        }
+    }
+
+    private static boolean isOpen(Step step) throws InterruptedException {
+        return !(step.inspect() instanceof StepState.Done);
     }
 
     private Optional<UnpackArchive> unpacking(String architecture) {
@@ -111,7 +141,7 @@ public final class EtcdSource {
                                 Stream.of(true, false)
                                         .flatMap(member -> programs(layout, member).stream())
                                         .toList(),
-                                binaries)
+                                this::release)
                         : new CheckBinaries(node);
         };
     }

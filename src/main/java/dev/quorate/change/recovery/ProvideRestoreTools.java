@@ -5,6 +5,7 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Puts the programs of a recovery on a host before any member is stopped: an image may lack them, and a download may fail. */
@@ -17,9 +18,14 @@ record ProvideRestoreTools(StagedData data, HostRestoreTools tools) implements S
 
     @Override
     public StepState inspect() throws InterruptedException {
-        return !isNeeded() || tools.areOnHost(data.node(), data.directory())
-                ? StepState.done()
-                : StepState.needed("they are not installed on the host", List.of("copy them to " + data.directory()));
+        if (!isNeeded() || tools.areOnHost(data.node(), data.directory())) {
+            return StepState.done();
+        }
+        List<String> changes = new ArrayList<>(List.of("copy them to " + data.directory()));
+        if (!data.node().programs().mayDiffer()) {
+            tools.source(data.node()).ifPresent(changes::add);
+        }
+        return StepState.needed("they are not installed on the host", changes);
     }
 
     /** A member that joins restores nothing, but its data may turn out to be the best. */

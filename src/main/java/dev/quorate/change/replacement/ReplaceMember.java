@@ -32,6 +32,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.HostNeeds;
 import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
@@ -186,8 +187,7 @@ public record ReplaceMember(
                         List.of(FenceMember.reached(cluster), stages.importAuthority(), staying.checkAuthority()),
                         leaves ? check(cluster, joining, install) : List.of())),
                 preparation.here(),
-                List.of(stages.installEtcd()
-                        .onlyIf(leaves && cluster.spec().etcd().source() instanceof EtcdSpec.Source.Present)),
+                List.of(stages.installEtcd().onlyIf(leaves && mayGetRelease(cluster.spec()))),
                 leaves ? Stage.sequence(isolation, leave(cluster)) : List.of(),
                 List.of(
                         ObsoleteRules.afterLeaving(old, staying),
@@ -197,6 +197,13 @@ public record ReplaceMember(
                         stages.parkFormerData()),
                 install,
                 afterLeaving(cluster, stages.joinMembers()));
+    }
+
+    /** The download may fail, or the build may not run on the host. Both must be known before the member leaves. */
+    private static boolean mayGetRelease(ClusterSpec spec) {
+        return spec.etcd().source() instanceof EtcdSpec.Source.Present
+                || (spec.etcd().source() instanceof EtcdSpec.Source.Release
+                        && !MemberRuntime.of(spec).site().isLocal());
     }
 
     private Step checkRejoin(OperationContext cluster, boolean isolated, OwnWrites ownWrites) {

@@ -80,7 +80,7 @@ public final class VersionStages {
 
     /** Downloads or unpacks the new version on this machine. */
     public Stage fetchPrograms() {
-        return source.preparation(members.stream().map(NodeLayout::host).toList());
+        return source.preparation(members);
     }
 
     /** Puts the new etcd next to the running one, or downloads its packages. */

@@ -158,7 +158,7 @@ public final class ClusterStages {
 
     /** Downloads or unpacks etcd for the hosts, on this machine. */
     public Stage fetchEtcd() {
-        return source.preparation(hosts());
+        return source.preparation(reached);
     }
 
     public Stage installEtcd() {

@@ -8,18 +8,22 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * Runs {@code scripts/fetch-etcd}, which is bundled with the program. The script unpacks the distribution's package without
- * installing it, else downloads the release and verifies its checksum, else builds etcd if Go is installed.
+ * Runs {@code scripts/fetch-etcd}, which is bundled with the program. The script downloads the release and verifies its checksum,
+ * else unpacks Debian's package without installing it, else builds etcd if Go is installed.
+ *
+ * @param host this machine
+ * @param mirror the value of {@code QUORATE_ETCD_RELEASES}; empty if it is not set
  */
-final class BundledFetch {
+record BundledFetch(Host host, String mirror) {
 
     /** The versions to try if any will do: the newest first, then those of the distributions. */
     static final List<EtcdVersion> VERSIONS = List.of(
@@ -29,46 +33,61 @@ final class BundledFetch {
             new EtcdVersion(3, 5, 16),
             new EtcdVersion(3, 4, 23));
 
-    /** The ways to get etcd that take seconds. */
-    static final String QUICK = "package release";
+    /** Which sources are tried. */
+    enum Effort {
+        /** Only the release, with short timeouts, because another build is there. */
+        BRIEF("release"),
+        /** Those that take seconds. */
+        DOWNLOAD("release package"),
+        /** Also a build with Go, which takes minutes. */
+        ANY("release package modules");
 
-    /** All ways, including a build with Go, which takes minutes. */
-    static final String ANY = "package release modules";
+        private final String ways;
+
+        Effort(String ways) {
+            this.ways = ways;
+        }
+    }
+
+    /** @param messages what the script has reported; the first says why a source failed, if one did */
+    record Outcome(boolean succeeded, List<String> messages) {
+
+        String reasons() {
+            return String.join(BETWEEN_REASONS, messages);
+        }
+    }
 
     /** Where the script downloads releases from, unless {@code QUORATE_ETCD_RELEASES} is set. */
-    static final String RELEASES = "https://github.com/etcd-io/etcd/releases/download";
+    private static final String RELEASES = "https://github.com/etcd-io/etcd/releases/download";
 
     private static final String BETWEEN_REASONS = "; ";
 
     private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final List<String> SCRIPTS = List.of("lib/packages.sh", "fetch-etcd");
 
-    private BundledFetch() {}
+    boolean downloadsReleases() {
+        return !mirror.equals("none");
+    }
 
-    /**
-     * Fetches {@code version} into {@code cache}. Returns the reasons if that failed.
-     *
-     * @param architecture the architecture of the hosts; empty for that of this machine
-     * @param ways the ways to try, in this order: {@link #QUICK} or {@link #ANY}
-     */
-    static Optional<String> fetch(Host host, EtcdVersion version, Path cache, String architecture, String ways)
+    /** Where releases come from, without the credentials that the URL may contain. */
+    String shownSource() {
+        if (!downloadsReleases()) {
+            return "the Debian archive";
+        }
+        return mirror.isEmpty() ? RELEASES : mirror.replaceFirst("//[^/]*@", "//");
+    }
+
+    /** Puts the programs of {@code version} into {@code directory}. */
+    Outcome fetch(EtcdVersion version, ReleasePlatform platform, Path directory, Effort effort)
             throws InterruptedException {
-        ShellCommand command = ShellCommand.changes(
-                        "env",
-                        "QUORATE_CACHE=" + cache,
-                        "QUORATE_ETCD_ARCHITECTURE=" + architecture,
-                        "QUORATE_ETCD_FROM=" + ways,
-                        "bash",
-                        "-s",
-                        "--",
-                        version)
-                .withInput(script())
-                .within(LIMIT);
-        CommandResult result = host.run(command);
-        return result.succeeded()
-                ? Optional.empty()
-                : Optional.of(
-                        result.errorText().strip().replace("fetch-etcd: ", "").replace("\n", BETWEEN_REASONS));
+        List<Object> words = new ArrayList<>(List.of("QUORATE_ETCD_FROM=" + effort.ways, "bash", "-s", "--"));
+        words.addAll(List.of("--for", platform, "--into", directory.toAbsolutePath()));
+        words.addAll(effort == Effort.BRIEF ? List.of("--quick", version) : List.of(version));
+        CommandResult result = host.run(
+                ShellCommand.changes("env", words.toArray()).withInput(script()).within(LIMIT));
+        return new Outcome(
+                result.succeeded(),
+                result.errorText().strip().replace("fetch-etcd: ", "").lines().toList());
     }
 
     /** The reasons of several failed fetches. Those that differ only in numbers, such as versions and times, are given once. */
@@ -82,8 +101,11 @@ final class BundledFetch {
         return String.join(BETWEEN_REASONS, reasons.values());
     }
 
-    private static byte[] script() {
+    private byte[] script() {
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
+        // Not an argument, because arguments are logged and the URL may contain a password.
+        whole.writeBytes(
+                ("QUORATE_ETCD_RELEASES=" + ShellCommand.quote(mirror) + "\n").getBytes(StandardCharsets.UTF_8));
         for (String name : SCRIPTS) {
             try (InputStream script = BundledFetch.class.getResourceAsStream(name)) {
                 if (script == null) {

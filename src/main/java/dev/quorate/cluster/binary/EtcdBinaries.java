@@ -13,30 +13,32 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Finds etcd on the local machine, and fetches it if there is none. */
 public final class EtcdBinaries {
 
-    /** The architecture of this machine, as releases name it. */
-    private static final String OWN = System.getProperty("os.arch").replace("aarch64", "arm64");
-
     private final Host host;
-    private final Path cache;
+    private final EtcdCache cache;
     private final Path versions;
     private final List<Path> searchPath;
-    private final String releases;
+    private final BundledFetch script;
 
     /**
      * @param host the local machine
-     * @param environment the environment variables; {@code PATH}, {@code HOME} and {@code QUORATE_CACHE} are used
+     * @param environment the environment variables; {@code PATH}, {@code HOME}, {@code QUORATE_CACHE} and {@code QUORATE_ETCD_RELEASES} are used
      */
     public EtcdBinaries(Host host, Map<String, String> environment) {
+        this(host, environment, ReleasePlatform.HERE);
+    }
+
+    EtcdBinaries(Host host, Map<String, String> environment, ReleasePlatform here) {
         this.host = host;
-        this.cache = cacheOf(environment);
-        this.versions = cache.resolve("etcd");
+        this.cache = new EtcdCache(cacheOf(environment), here);
+        this.versions = cache.local().getFirst();
         this.searchPath = searchPathOf(environment);
-        this.releases = environment.getOrDefault("QUORATE_ETCD_RELEASES", BundledFetch.RELEASES);
+        this.script = new BundledFetch(host, environment.getOrDefault("QUORATE_ETCD_RELEASES", ""));
     }
 
     private static Path cacheOf(Map<String, String> environment) {
@@ -84,12 +86,17 @@ public final class EtcdBinaries {
     /** The directories that may contain etcd: those on {@code PATH}, then the versions in the cache, the newest first. */
     public List<Path> directories() throws InterruptedException {
         List<Path> directories = new ArrayList<>(searchPath);
-        cachedVersions().forEach(version -> directories.add(versions.resolve(version.toString())));
+        cachedVersions().forEach(version -> directories.add(place(version)));
         return directories;
     }
 
     private List<EtcdVersion> cachedVersions() throws InterruptedException {
-        return host.files().list(versions).stream()
+        List<String> names = new ArrayList<>();
+        for (Path directory : cache.local()) {
+            names.addAll(host.files().list(directory));
+        }
+        return names.stream()
+                .distinct()
                 .flatMap(name -> EtcdVersion.parse(name).stream())
                 .sorted(Comparator.reverseOrder())
                 .toList();
@@ -105,19 +112,17 @@ public final class EtcdBinaries {
 
     /** The cache directory of {@code version} for this machine, which may not exist yet. */
     public Path place(EtcdVersion version) {
-        return versions.resolve(version.toString());
+        return cache.place(version, cache.here());
     }
 
     /** The cache directory of {@code version} for hosts of {@code architecture}, as releases name it. */
     public Path place(EtcdVersion version, String architecture) {
-        return architecture.equals(OWN)
-                ? place(version)
-                : cache.resolve("etcd-" + architecture).resolve(version.toString());
+        return cache.place(version, ReleasePlatform.linux(architecture));
     }
 
     /** The directory that a release archive is unpacked to. */
     public Path unpacked(Path archive) {
-        return cache.resolve("unpacked").resolve(archive.getFileName() + "-" + lastChange(archive));
+        return cache.root().resolve("unpacked").resolve(archive.getFileName() + "-" + lastChange(archive));
     }
 
     /** Part of the directory name, so that an archive that was replaced is unpacked again. */
@@ -127,24 +132,12 @@ public final class EtcdBinaries {
 
     /** The directory for programs that were compressed for sending to hosts. */
     public Path packed() {
-        return cache.resolve("packed");
+        return cache.root().resolve("packed");
     }
 
-    /**
-     * Fetches {@code version} for {@code architecture} into the cache.
-     *
-     * @throws OperatorException saying what was tried
-     */
-    public void fetch(EtcdVersion version, String architecture) throws InterruptedException {
-        Optional<String> complaint = BundledFetch.fetch(
-                host, version, cache, architecture.equals(OWN) ? "" : architecture, BundledFetch.ANY);
-        if (complaint.isPresent()) {
-            throw OperatorException.of(
-                    ExitCode.ERROR,
-                    "etcd " + version + " could not be downloaded: " + complaint.get(),
-                    "copy etcd, etcdctl and etcdutl into " + place(version, architecture)
-                            + ", or specify their location in the cluster file");
-        }
+    /** {@code version} for Linux hosts of {@code architecture}. The steps of a plan share the result. */
+    public HostRelease release(EtcdVersion version, String architecture) {
+        return new HostRelease(cache, script, version, ReleasePlatform.linux(architecture));
     }
 
     /** The newest release of the minor version of {@code version} that can be downloaded. */
@@ -164,24 +157,30 @@ public final class EtcdBinaries {
                         + " installed."
                 : "If that fails, Quorate tries older releases, and then packages from the Debian archive.";
         return Optional.of("etcd " + wanted.orElse(BundledFetch.VERSIONS.getFirst()) + " will be downloaded from "
-                + releases + " into " + versions + ". " + others);
+                + script.shownSource() + " into " + versions + ". " + others);
     }
 
     /**
      * Fetches an etcd for this machine into the cache.
      *
+     * @param notes is told if any version will do, and the newest could not be had
      * @throws OperatorException giving each reason once
      */
-    public InstalledEtcd obtain(Optional<EtcdVersion> wanted) throws InterruptedException {
+    public InstalledEtcd obtain(Optional<EtcdVersion> wanted, Consumer<String> notes) throws InterruptedException {
         List<String> complaints = new ArrayList<>();
-        String ways = wanted.isPresent() ? BundledFetch.ANY : BundledFetch.QUICK;
+        BundledFetch.Effort effort = wanted.isPresent() ? BundledFetch.Effort.ANY : BundledFetch.Effort.DOWNLOAD;
         for (EtcdVersion version : wanted.map(List::of).orElse(BundledFetch.VERSIONS)) {
-            Optional<String> complaint = BundledFetch.fetch(host, version, cache, "", ways);
+            BundledFetch.Outcome outcome = script.fetch(version, cache.here(), place(version), effort);
             Optional<InstalledEtcd> program = find(Optional.of(version));
             if (program.isPresent()) {
+                if (!complaints.isEmpty()) {
+                    notes.accept("warning: using the older etcd %s, because %s is not available: %s"
+                            .formatted(version, BundledFetch.VERSIONS.getFirst(), complaints.getFirst()));
+                }
                 return program.get();
             }
-            complaint.ifPresent(complaints::add);
+            complaints.add(
+                    outcome.succeeded() ? place(version) + "/etcd does not run on this machine" : outcome.reasons());
         }
         String what = "etcd" + wanted.map(version -> " " + version).orElse("") + " was not found on PATH or in "
                 + versions + ", and the download failed: " + BundledFetch.eachOnce(complaints);

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 public final class EtcdProgram {
 
     private static final Pattern VERSION = Pattern.compile("(?m)^etcd Version: (\\S+)");
+    private static final Pattern TOOL_VERSION = Pattern.compile("(?m)^etcd[cu]tl version: (\\S+)");
 
     private EtcdProgram() {}
 
@@ -28,7 +29,16 @@ public final class EtcdProgram {
             // etcd 3.4 exits there without this variable, even for --version.
             result = host.run(ShellCommand.reads("env", "ETCD_UNSUPPORTED_ARCH=arm64", path, "--version"));
         }
-        Matcher version = VERSION.matcher(result.text());
+        return parse(VERSION.matcher(result.text()));
+    }
+
+    /** The version of the etcdctl or etcdutl at {@code path}; empty if it does not run. */
+    public static Optional<EtcdVersion> versionOfTool(Host host, Path path) throws InterruptedException {
+        return parse(TOOL_VERSION.matcher(host.run(ShellCommand.reads("env", "ETCDCTL_API=3", path, "version"))
+                .text()));
+    }
+
+    private static Optional<EtcdVersion> parse(Matcher version) {
         return version.find() ? EtcdVersion.parse(version.group(1)) : Optional.empty();
     }
 }

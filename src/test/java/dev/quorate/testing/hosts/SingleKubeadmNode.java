@@ -16,7 +16,7 @@ public final class SingleKubeadmNode {
         cp -r --parents scripts/quorate target/quorate/quorate.jar target/quorate/commands "$1/opt/quorate"
         cp -rL "$2/bin" "$2/conf" "$2/lib" "$1/opt/jdk" || true
         echo /opt/jdk >"$1/opt/quorate/target/quorate/java-home"
-        printf '#!/bin/sh\\nQUORATE_CACHE=/opt/cache exec /opt/quorate/scripts/quorate "$@"' >"$1/usr/bin/quorate"
+        printf '#!/bin/sh\\nQUORATE_CACHE=/opt/cache QUORATE_ETCD_RELEASES=none exec /opt/quorate/scripts/quorate "$@"' >"$1/usr/bin/quorate"
         chmod +x "$1/usr/bin/quorate"
         cp -r "$3" "$1/opt/cache/etcd"
         """;

@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.binary.EtcdBuild;
 import dev.quorate.cluster.binary.EtcdProgram;
 import dev.quorate.cluster.binary.PackedProgram;
 import dev.quorate.cluster.files.AdoptedFile;
@@ -33,12 +34,15 @@ import java.util.stream.Stream;
 /**
  * Copies etcd, or tools for it, from the operator's machine to the host of a member. Files it has copied itself are
  * recognised by inode, size and times, because a host takes longer to hash them again than to receive them.
+ * A program of a release must run on the host before it replaces anything, and does not replace another {@link InstalledBuild} of its version.
  */
 public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
     private static final ShellScript RECEIVE = ShellScript.file("receive-program", "put a program there");
+
+    private static final int DOES_NOT_RUN = 3;
 
     private static final ShellScript IDENTITY =
             new ShellScript("inspect the binaries", "stat -c '%n %i %s %y %z' -- \"$@\"");
@@ -93,12 +97,12 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
     /** The programs that are missing or different; empty if one of the programs cannot be installed. */
     @Override
     protected List<NodeProgram> find() throws InterruptedException {
-        return lack().isPresent() ? List.of() : missing();
+        return lack(needed(List.of())).isPresent() ? List.of() : missing();
     }
 
     @Override
     protected StepState judge(List<NodeProgram> missing) throws InterruptedException {
-        Optional<StepState> lack = lack();
+        Optional<StepState> lack = lack(needed(missing));
         if (lack.isPresent()) {
             return lack.get();
         }
@@ -125,10 +129,17 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
         return node.adopted() && replaced.contains(program.target());
     }
 
+    /** The programs that this machine must have. Of a release, those are only the ones that are {@code missing} on the host. */
+    private List<NodeProgram> needed(List<NodeProgram> missing) {
+        return programs.stream()
+                .filter(program -> !program.source().isRelease() || missing.contains(program))
+                .toList();
+    }
+
     /** The reason why a program cannot be installed, if there is one. */
-    private Optional<StepState> lack() throws InterruptedException {
+    private Optional<StepState> lack(List<NodeProgram> needed) throws InterruptedException {
         String architecture = node.host().facts().releaseArchitecture();
-        for (NodeProgram program : programs) {
+        for (NodeProgram program : needed) {
             PackedProgram source = program.source().of(architecture);
             if (!Files.exists(source.file())) {
                 return Optional.of(version.untilFetched());
@@ -190,11 +201,15 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
         Set<Path> different = new HashSet<>();
         for (NodeProgram program : others) {
             Path target = program.target();
-            String sum = program.source().of(architecture).sha256();
-            if (present.exists(target) && !present.has(target, sum)) {
+            PackedProgram source = program.source().of(architecture);
+            var installed = new InstalledBuild(node, program);
+            boolean permitted = node.adopted() || present.has(target, program.access());
+            boolean right = (Files.exists(source.file()) && present.has(target, source.sha256()))
+                    || (permitted && present.exists(target) && installed.hasVersion() && installed.isIntact(present));
+            if (present.exists(target) && !right) {
                 different.add(target);
             }
-            if (!(node.adopted() ? present.has(target, sum) : present.has(target, program.access(), sum))) {
+            if (!right || !permitted) {
                 missing.add(program);
             }
         }
@@ -222,9 +237,11 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
             Path place = isForeign(program)
                     ? target.resolveSibling("." + target.getFileName() + ".quorate-content")
                     : target;
-            CommandResult result = node.run(receive(
-                    new NodeProgram(program.source(), place, program.access()),
-                    program.source().of(architecture)));
+            PackedProgram source = program.source().of(architecture);
+            CommandResult result = node.run(receive(node, program, place));
+            if (result.status() == DOES_NOT_RUN) {
+                throw notRunning(source.file(), result);
+            }
             if (!result.succeeded()) {
                 throw OperatorException.of(
                         ExitCode.IO,
@@ -239,12 +256,32 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
         }
     }
 
-    static ShellCommand receive(NodeProgram program, PackedProgram source) {
+    private OperatorException notRunning(Path source, CommandResult result) {
+        EtcdBuild build = EtcdBuild.in(source.resolveSibling(""));
+        String reason = result.errorText().strip().lines().findFirst().orElse("it exited without a message");
+        String remedy = build == EtcdBuild.OFFICIAL
+                ? "check that the host allows programs to run from that directory"
+                : "set QUORATE_ETCD_RELEASES to a mirror of the official releases, or copy the official binaries into "
+                        + source.resolveSibling(EtcdBuild.OFFICIAL_DIRECTORY);
+        return OperatorException.of(
+                ExitCode.ERROR,
+                "%s %s was not installed, because %s does not run on this host: %s"
+                        .formatted(source.getFileName(), node.version(), build.description(), reason),
+                remedy);
+    }
+
+    /** The command that puts {@code program} at {@code place}. An adopted host gets no list of checksums, because nothing would remove it. */
+    static ShellCommand receive(Node node, NodeProgram program, Path place) throws InterruptedException {
+        PackedProgram source = program.source().of(node.host().facts().releaseArchitecture());
+        boolean release = program.source().isRelease();
+        String trial = program.target().equals(node.program().etcd()) ? "--version" : "version";
         return RECEIVE.changes(
-                        program.target(),
+                        place,
                         source.sha256(),
                         program.access().octal(),
-                        program.access().owner().map(String::valueOf).orElse(""))
+                        program.access().owner().map(String::valueOf).orElse(""),
+                        release ? trial : "",
+                        release && !node.adopted() ? InstalledBuild.checksums(place) : "")
                 .withInput(source.packed())
                 .within(LIMIT);
     }

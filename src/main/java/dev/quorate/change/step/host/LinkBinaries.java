@@ -43,7 +43,7 @@ record LinkBinaries(String title, Node node, List<NodeProgram> programs, Version
             if (!Files.exists(source)) {
                 return version.untilFetched();
             }
-            if (!isSame(source, program.target())) {
+            if (!isRight(program)) {
                 if (program.target().equals(node.program().etcd())) {
                     changes.addAll(version.changes());
                 }
@@ -59,6 +59,14 @@ record LinkBinaries(String title, Node node, List<NodeProgram> programs, Version
         return program.source().of(node.host().facts().releaseArchitecture()).file();
     }
 
+    private boolean isRight(NodeProgram program) throws InterruptedException {
+        var installed = new InstalledBuild(node, program);
+        return isSame(source(program), program.target())
+                || (Files.isExecutable(program.target())
+                        && installed.hasVersion()
+                        && installed.isIntact(PresentFiles.of(node, List.of(program.target()))));
+    }
+
     private static boolean isSame(Path source, Path target) {
         try {
             return Files.exists(target) && Files.mismatch(source, target) < 0;
@@ -72,7 +80,7 @@ record LinkBinaries(String title, Node node, List<NodeProgram> programs, Version
     public void apply() throws InterruptedException {
         for (NodeProgram program : programs) {
             Path source = source(program);
-            if (!isSame(source, program.target())) {
+            if (!isRight(program)) {
                 node.files().link(source, program.target());
             }
         }

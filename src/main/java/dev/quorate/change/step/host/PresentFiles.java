@@ -49,7 +49,12 @@ public record PresentFiles(Map<Path, FileFacts> facts, Map<Path, String> sums) {
 
     /** Whether the file at {@code path} has this content and this access. */
     public boolean has(Path path, FileAccess access, String sha256) {
+        return has(path, access) && has(path, sha256);
+    }
+
+    /** Whether the file at {@code path} has this access. */
+    boolean has(Path path, FileAccess access) {
         FileFacts present = facts.get(path);
-        return present != null && access.heldBy(present) && sha256.equals(sums.get(path));
+        return present != null && access.heldBy(present);
     }
 }

@@ -3,7 +3,7 @@ package dev.quorate.change.step.host;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.binary.EtcdBinaries;
+import dev.quorate.cluster.binary.HostRelease;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeProgram;
 import dev.quorate.kernel.plan.Change;
@@ -11,15 +11,20 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * For a cluster whose etcd was already on its hosts: installs the release of the same version on a host that has none. An etcd
  * that is there is only checked, because something else may use it.
+ *
+ * @param releases by architecture
  */
-public record SupplyEtcd(Node node, List<NodeProgram> programs, EtcdBinaries binaries) implements Step {
+public record SupplyEtcd(Node node, List<NodeProgram> programs, Function<String, HostRelease> releases)
+        implements Step {
 
     public SupplyEtcd {
         programs = List.copyOf(programs);
@@ -36,15 +41,16 @@ public record SupplyEtcd(Node node, List<NodeProgram> programs, EtcdBinaries bin
         if (node.files().exists(etcd)) {
             return new CheckBinaries(node).inspect();
         }
-        return StepState.needed(
-                etcd + " does not exist",
-                List.of(Change.file(etcd, "(from the etcd %s release)".formatted(node.version()))));
+        List<Change> changes = new ArrayList<>();
+        changes.add(Change.file(etcd, "(from the etcd %s release)".formatted(node.version())));
+        FetchBinaries.source(release(), node.host()).ifPresent(changes::add);
+        return StepState.needed(etcd + " does not exist", changes);
     }
 
     /** Installs etcd itself last, so that an interrupted run is repeated. */
     @Override
     public void apply() throws InterruptedException {
-        fetch();
+        release().provide("etcd", node.host());
         Map<Path, FileFacts> present =
                 node.files().stats(programs.stream().map(NodeProgram::target).toList());
         Step install = InstallBinaries.of(
@@ -68,14 +74,7 @@ public record SupplyEtcd(Node node, List<NodeProgram> programs, EtcdBinaries bin
         }
     }
 
-    private void fetch() throws InterruptedException {
-        var fetch =
-                new FetchBinaries(binaries, node.version(), node.host().facts().releaseArchitecture());
-        // the hosts of a stage share one download
-        synchronized (binaries) {
-            if (fetch.inspect() instanceof StepState.Needed) {
-                fetch.apply();
-            }
-        }
+    private HostRelease release() throws InterruptedException {
+        return releases.apply(node.host().facts().releaseArchitecture());
     }
 }

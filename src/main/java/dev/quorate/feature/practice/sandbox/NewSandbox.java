@@ -25,9 +25,8 @@ public record NewSandbox(EtcdBinaries binaries) {
 
     private static final EtcdVersion FIRST_WITH_ETCDUTL = new EtcdVersion(3, 5, 0);
 
-    /** @param mayFetch whether to download etcd if there is none on this machine and no version is requested */
-    ClusterSpec spec(SandboxRequest request, boolean mayFetch) throws InterruptedException {
-        ClusterSpec spec = spec(request.size(), etcd(request.version(), mayFetch));
+    ClusterSpec spec(SandboxRequest request) throws InterruptedException {
+        ClusterSpec spec = spec(request.size(), etcd(request.version()));
         return withFreePorts(spec.withToken("sandbox-" + UUID.randomUUID()));
     }
 
@@ -55,13 +54,10 @@ public record NewSandbox(EtcdBinaries binaries) {
     }
 
     /** Uses an etcd on this machine if possible. A requested version that is missing is downloaded by the plan. */
-    private EtcdSpec etcd(Optional<EtcdVersion> wanted, boolean mayFetch) throws InterruptedException {
+    private EtcdSpec etcd(Optional<EtcdVersion> wanted) throws InterruptedException {
         Optional<InstalledEtcd> found = binaries.find(wanted);
         if (found.isPresent()) {
             return etcd(found.get());
-        }
-        if (wanted.isEmpty() && mayFetch) {
-            return etcd(binaries.obtain(wanted));
         }
         EtcdVersion version = wanted.orElse(EtcdSpec.DEFAULT.version());
         List<String> programs =

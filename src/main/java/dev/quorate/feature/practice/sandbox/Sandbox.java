@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -89,24 +90,29 @@ public record Sandbox(StateDirectory stateDirectory, ClusterHosts hosts, NewSand
         return KnownCluster.of(ClusterDocument.parse(clusterDirectory().file(), text), stateDirectory);
     }
 
-    /**
-     * The existing sandbox, which must match {@code request}, or a new one that is designed but not created yet.
-     *
-     * @param mayFetch whether etcd may be downloaded to find out its version
-     */
-    KnownCluster wanted(SandboxRequest request, boolean mayFetch) throws InterruptedException {
+    /** The existing sandbox, which must match {@code request}, or a new one that is designed but not created yet. */
+    KnownCluster wanted(SandboxRequest request) throws InterruptedException {
         Optional<KnownCluster> present = find();
         if (present.isEmpty()) {
-            return known(design.spec(request, mayFetch));
+            return known(design.spec(request));
         }
         ClusterSpec spec = present.get().spec();
         request.requireMatch(spec, clusterDirectory().file());
         return present.get().isNew() && !hasBegun(spec) ? known(design.withFreePorts(spec)) : present.get();
     }
 
-    /** Says what a new sandbox must download, if anything. */
-    Optional<String> download(SandboxRequest request) throws InterruptedException {
-        return find().isPresent() ? Optional.empty() : design.binaries().download(request.version());
+    /**
+     * Says what a new sandbox must download, if anything. A requested version is downloaded by the plan.
+     *
+     * @param mayFetch whether etcd may be downloaded now, to find out its version
+     */
+    void provideEtcd(SandboxRequest request, boolean mayFetch, Consumer<String> notes) throws InterruptedException {
+        Optional<String> download =
+                find().isPresent() ? Optional.empty() : design.binaries().download(request.version());
+        download.ifPresent(notes);
+        if (download.isPresent() && mayFetch && request.version().isEmpty()) {
+            design.binaries().obtain(Optional.empty(), notes);
+        }
     }
 
     /** Whether any member has ever run. After that its address is part of its identity, and the ports must not change. */

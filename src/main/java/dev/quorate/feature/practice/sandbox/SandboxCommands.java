@@ -102,8 +102,8 @@ public record SandboxCommands(
     private void up(Invocation invocation) throws Exception {
         SandboxRequest request = new SandboxRequest(invocation.get(MEMBERS), invocation.get(ETCD_VERSION));
         Checks.of(new MemberCountCheck()).pass(request, invocation::note);
-        sandbox.get().download(request).ifPresent(invocation::note);
-        KnownCluster cluster = sandbox.get().wanted(request, !invocation.dryRun());
+        sandbox.get().provideEtcd(request, !invocation.dryRun(), invocation::note);
+        KnownCluster cluster = sandbox.get().wanted(request);
         ContextGuard.of(contexts.get()).beforeBuilding(invocation, cluster);
         run(invocation, cluster, new SandboxUp(this::arrive));
     }

@@ -80,7 +80,7 @@ public record SnapshotRestorer(Host host, EtcdBinaries binaries) {
         if (found.isPresent()) {
             return found.get();
         }
-        binaries.obtain(Optional.empty());
+        binaries.obtain(Optional.empty(), _ -> {}); // the result of the restore names the version
         return found(request, from)
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.ERROR,

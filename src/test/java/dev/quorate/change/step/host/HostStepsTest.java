@@ -259,7 +259,7 @@ class HostStepsTest {
                 .answeringBeginning("sh -c 'export LC_ALL=C\nown=", "")
                 .answering("/usr/local/bin/etcd --version", "etcd Version: 3.4.23\n")
                 .answering(
-                        InstallBinaries.receive(program, program.source().of("amd64"))
+                        InstallBinaries.receive(layout.node(), program, program.target())
                                 .line(),
                         "");
 

@@ -54,7 +54,7 @@ public final class SandboxVictim {
 
     public static void main(String[] arguments) throws Exception {
         SandboxConsole console = new SandboxConsole(Path.of(arguments[0]), SandboxIT.ENVIRONMENT);
-        KnownCluster cluster = console.sandbox().wanted(new SandboxRequest(Optional.of(3), Optional.empty()), false);
+        KnownCluster cluster = console.sandbox().wanted(new SandboxRequest(Optional.of(3), Optional.empty()));
         console.sandbox().keep(cluster);
         TestRuns.change(console.operations(), cluster, new SandboxUp((_, _) -> {}), killer(arguments[1]));
         System.exit(0);
