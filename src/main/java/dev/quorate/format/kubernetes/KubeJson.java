@@ -35,6 +35,11 @@ final class KubeJson {
                 .map(node -> new KubeObject((ObjectNode) node, KubeObject.Encoding.JSON, List.of()));
     }
 
+    /** Whether {@link #decode} finds an object. Most other values are not parsed. */
+    static boolean isObject(Bytes text) {
+        return text.startsWith(Bytes.of("{")) && text.text().contains("\"apiVersion\"") && decode(text).isPresent();
+    }
+
     /** The same data, with fields sorted by name as kubectl shows them. */
     static Tree sorted(JsonNode node) {
         return switch (node.getNodeType()) {

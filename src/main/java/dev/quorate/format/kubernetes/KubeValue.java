@@ -60,17 +60,38 @@ public sealed interface KubeValue permits KubeObject, KubeValue.Unreadable {
 
     /** The provider and the key that an API server needs to read {@code value}, or {@link #NOT_ENCRYPTED}. */
     static String encryption(Bytes value) {
-        return isEncrypted(value) ? encrypted(value).description() : NOT_ENCRYPTED;
+        return encryption(value, value.length());
+    }
+
+    /** Like {@link #encryption(Bytes)}, for a value of {@code length} bytes that begins with {@code start}. */
+    static String encryption(Bytes start, int length) {
+        return isEncrypted(start) ? EncryptionHeader.describe(start, length) : NOT_ENCRYPTED;
+    }
+
+    /**
+     * Whether a change of this key must not share its transaction. The revision is the resource version of an object, and a client
+     * whose watch breaks resumes after the last version that it has seen. The value identifies an object below any {@code --etcd-prefix}.
+     */
+    static boolean needsOwnRevision(Bytes key, Bytes value) {
+        return key.startsWith(Bytes.of(REGISTRY)) || isProtobuf(value) || isEncrypted(value) || isCbor(value) || KubeJson.isObject(value);
+    }
+
+    private static boolean isProtobuf(Bytes value) {
+        return value.startsWith(Bytes.of("k8s\0"));
+    }
+
+    private static boolean isCbor(Bytes value) {
+        return value.startsWith(Bytes.wrap(HexFormat.of().parseHex("d9d9f7")));
     }
 
     private static Optional<KubeValue> decode(Bytes value, boolean belowPrefix) {
-        if (value.startsWith(Bytes.of("k8s\0"))) {
+        if (isProtobuf(value)) {
             return Optional.of(protobuf(value));
         }
         if (isEncrypted(value)) {
-            return Optional.of(encrypted(value));
+            return Optional.of(new Unreadable(encryption(value)));
         }
-        if (belowPrefix && value.startsWith(Bytes.wrap(HexFormat.of().parseHex("d9d9f7")))) {
+        if (belowPrefix && isCbor(value)) {
             return Optional.of(new Unreadable("encoded as CBOR"));
         }
         return belowPrefix ? KubeJson.decode(value) : Optional.empty();
@@ -82,13 +103,6 @@ public sealed interface KubeValue permits KubeObject, KubeValue.Unreadable {
         } catch (DamagedException _) {
             return new Unreadable("damaged protobuf");
         }
-    }
-
-    /** The value is {@code k8s:enc:PROVIDER:VERSION:NAME:} and the ciphertext. */
-    private static KubeValue encrypted(Bytes value) {
-        String[] parts = value.text().split(":", 6);
-        return new Unreadable(
-                parts.length < 6 ? "encrypted" : "encrypted by " + name(parts[2]) + " with " + name(parts[4]));
     }
 
     /** A name from a value, or {@code ?} if it is not one: in a damaged value, it can be any part of the content. */

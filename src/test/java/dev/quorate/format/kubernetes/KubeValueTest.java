@@ -1,5 +1,8 @@
 package dev.quorate.format.kubernetes;
 
+import dev.quorate.adapter.etcd.Bytes;
+import java.util.List;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.KeyValue;
@@ -68,6 +71,21 @@ class KubeValueTest {
         assertThat(KubeSamples.shown(KubeSamples.protobuf("v1", "Pod", newField)))
                 .contains("kind: Pod", "field 99 of v1.Pod");
         assertThat(shown("k8s\0\n\177")).contains("damaged protobuf");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "aescbc, aescbckey-2026-01-02T10:20:30Z",
+        "secretbox, secretboxkey-2026-01-02T10:20:30+02:00",
+        "aesgcm, team:production",
+        "aescbc, key:2",
+        "aesgcm, key1"
+    })
+    void readsTheWholeNameOfAKeyAndNoneOfTheCiphertext(String provider, String name) {
+        for (String ciphertext : List.of("################", ":###############", "a7:#####:#######")) {
+            assertThat(KubeValue.encryption(Bytes.of("k8s:enc:%s:v1:%s:%s".formatted(provider, name, ciphertext))))
+                    .isEqualTo("encrypted by %s with %s", provider, name);
+        }
     }
 
     @Test
