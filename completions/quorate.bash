@@ -157,8 +157,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--etcd-prefix=live')
         ;;
     'kube restore')
-        flags=(--namespace --rev --at --snapshot --overwrite --etcd-prefix)
-        kinds=('--namespace=live' '-n=live' '--rev=live' '--at=' '--snapshot=live' '--etcd-prefix=live' '1=live' '2=live')
+        flags=(--namespace --rev --at --snapshot --overwrite --etcd-prefix --sudo-password-file --sudo-password-env)
+        kinds=('--namespace=live' '-n=live' '--rev=live' '--at=' '--snapshot=live' '--etcd-prefix=live' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
         ;;
     'kube restart')
         flags=(--file --sudo-password-file --sudo-password-env --approve)

@@ -157,8 +157,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--etcd-prefix=live')
         ;;
     'kube restore')
-        flags=('--namespace:namespace of the objects' '--rev:the revision to restore from (default: the last revision before the deletion)' '--at:a time to use instead of --rev: 10:42, '\''2026-03-01 10:42 UTC'\'' or '\''20m ago'\''' '--snapshot:the snapshot or continuous backup to restore from' '--overwrite:also replace existing objects that have changed' '--etcd-prefix:the API server'\''s --etcd-prefix')
-        kinds=('--namespace=live' '-n=live' '--rev=live' '--at=' '--snapshot=live' '--etcd-prefix=live' '1=live' '2=live')
+        flags=('--namespace:namespace of the objects' '--rev:the revision to restore from (default: the last revision before the deletion)' '--at:a time to use instead of --rev: 10:42, '\''2026-03-01 10:42 UTC'\'' or '\''20m ago'\''' '--snapshot:the snapshot or continuous backup to restore from' '--overwrite:also replace existing objects that have changed' '--etcd-prefix:the API server'\''s --etcd-prefix' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable')
+        kinds=('--namespace=live' '-n=live' '--rev=live' '--at=' '--snapshot=live' '--etcd-prefix=live' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
         ;;
     'kube restart')
         flags=('--file:cluster file to use instead of the file saved under the cluster'\''s name' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--approve:runs without confirmation, but only if the plan matches this hash from --dry-run')

@@ -2,6 +2,7 @@ package dev.quorate.change.kubernetes;
 
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.time.Polling;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Stage;
@@ -22,23 +23,33 @@ public final class ApiServers {
     private static final Duration TO_BECOME_READY = Duration.ofMinutes(4);
 
     /** @param uses the names of the members that it has as endpoints */
-    private record Found(ControlPlane pods, NodeSpec member, ControlPlaneState state, Set<String> uses) {}
+    record Found(ControlPlane pods, NodeSpec member, ControlPlaneState state, Set<String> uses) {}
 
     private List<Found> found = List.of();
 
     /** Looks for them on the hosts that {@code cluster} has reached. Belongs in the survey of an operation. */
     public void survey(OperationContext cluster) throws InterruptedException {
 
-        Polling polling = new Polling(cluster.tools().pause(), TO_BECOME_READY, Duration.ofSeconds(1));
+        Polling polling = polling(cluster.tools().pause());
         found = ParallelWork.onHosts(cluster.reached(), layout -> find(layout, polling)).stream()
                 .filter(each -> !each.uses.isEmpty())
                 .toList();
     }
 
-    /** Whether a recovery has stopped an API server of this cluster on the host of {@code member}, and not started it again. */
-    public static boolean isStoppedOn(NodeLayout member) throws InterruptedException {
+    /** What a command has stopped on a host, and not started again. */
+    public enum StoppedPods {
+        NONE,
+        CONTROLLER_MANAGER,
+        API_SERVER
+    }
+
+    /** Pods that use another cluster do not count. */
+    public static StoppedPods stoppedOn(NodeLayout member) throws InterruptedException {
         ControlPlaneState state = stateOn(member);
-        return state.isStopped() && !uses(state, member).isEmpty();
+        if (!state.isStopped() || uses(state, member).isEmpty()) {
+            return StoppedPods.NONE;
+        }
+        return state.areOnlyControllersStopped() ? StoppedPods.CONTROLLER_MANAGER : StoppedPods.API_SERVER;
     }
 
     /** Only a machine can have a control plane. */
@@ -59,6 +70,15 @@ public final class ApiServers {
         ControlPlane pods = new ControlPlane(member.name(), layout.host(), polling);
         ControlPlaneState state = stateOn(layout);
         return new Found(pods, member, state, uses(state, layout));
+    }
+
+    static Polling polling(Sleeper pause) {
+        return new Polling(pause, TO_BECOME_READY, Duration.ofSeconds(1));
+    }
+
+    /** Those whose keys begin with {@code prefix}. Several Kubernetes clusters can share one etcd. */
+    List<Found> below(String prefix) {
+        return found.stream().filter(each -> each.state.prefix().equals(prefix)).toList();
     }
 
     /** The members on whose hosts they run. */

@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,9 @@ import java.util.Optional;
 record ControlPlane(String name, Host host, Polling polling) {
     private static final ShellScript SHOW = script("search for a Kubernetes API server");
     static final ShellScript READY = script("ask the API server whether it is ready");
+
+    /** If a pod has not started after this time, the kubelet probably counts its stops as crashes. */
+    private static final Duration BEFORE_KUBELET_RESTART = Duration.ofSeconds(25);
 
     private static ShellScript script(String purpose) {
         return ShellScript.file("control-plane", purpose).withProcessFunctions();
@@ -41,6 +45,28 @@ record ControlPlane(String name, Host host, Polling polling) {
 
     void restart() throws InterruptedException {
         change("restart", ExpiredKubelet.restartArgument(host));
+    }
+
+    void stopControllers() throws InterruptedException {
+        host.run(script("stop the controller manager").changes("stop-controllers"))
+                .orThrow();
+    }
+
+    /** Only puts the manifest back. */
+    void startControllers() throws InterruptedException {
+        host.run(script("start the controller manager").changes("start-controllers"))
+                .orThrow();
+    }
+
+    /** Whether the controller manager runs in time. */
+    boolean awaitControllers() throws InterruptedException {
+        Polling.Condition runs = () -> state().runsControllers();
+        if (new Polling(polling.pause(), BEFORE_KUBELET_RESTART, polling.interval()).until(runs)) {
+            return true;
+        }
+        host.run(script("restart the kubelet").changes("restart-kubelet", ExpiredKubelet.restartArgument(host)))
+                .orThrow();
+        return polling.until(runs);
     }
 
     private void change(String action, String kubelet) throws InterruptedException {

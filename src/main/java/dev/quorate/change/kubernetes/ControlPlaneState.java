@@ -2,6 +2,7 @@ package dev.quorate.change.kubernetes;
 
 import dev.quorate.adapter.etcd.BadUrlException;
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.format.kubernetes.KubeValue;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
  */
 record ControlPlaneState(Map<String, List<String>> facts) {
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "::1", "[::1]");
+
+    private static final String CONTROLLERS = "kube-controller-manager";
 
     static ControlPlaneState parse(String text) {
         return new ControlPlaneState(text.lines()
@@ -38,6 +41,46 @@ record ControlPlaneState(Map<String, List<String>> facts) {
     /** Whether they were stopped, and not all were started again. */
     boolean isStopped() {
         return facts.containsKey("interrupted");
+    }
+
+    /** Whether the controller manager was stopped alone, as for a restore of objects. */
+    boolean areOnlyControllersStopped() {
+        return all("stopped").equals(List.of(CONTROLLERS));
+    }
+
+    boolean hasControllers() {
+        return programs().contains(CONTROLLERS);
+    }
+
+    boolean runsControllers() {
+        return all("process").contains(CONTROLLERS);
+    }
+
+    /** Whether no controller manager runs, and the kubelet will start none. */
+    boolean areControllersDown() {
+        return !runsControllers() && !all("manifest").contains(CONTROLLERS);
+    }
+
+    /** Why the controller manager could not be stopped and started again. */
+    Optional<String> controllersObstacle() {
+        if (!hasControllers()) {
+            return runsControllers() ? Optional.of("it is not a static pod") : Optional.empty();
+        }
+        if (all("stopped").contains("kube-apiserver")) {
+            return Optional.of("a recovery has stopped the API server");
+        }
+        return all("process").contains("kubelet") ? Optional.empty() : Optional.of("the kubelet is not running");
+    }
+
+    boolean hasHostName(String name) {
+        return all("hostname").stream().anyMatch(name::equalsIgnoreCase);
+    }
+
+    /** The beginning of the API server's keys, with both slashes. */
+    String prefix() {
+        return flag("etcd-prefix")
+                .map(given -> ("/" + given + "/").replaceAll("/+", "/"))
+                .orElse(KubeValue.REGISTRY);
     }
 
     /** The programs that have a manifest, stopped or not. */

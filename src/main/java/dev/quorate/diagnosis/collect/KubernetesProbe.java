@@ -22,30 +22,36 @@ import java.util.TreeMap;
 record KubernetesProbe(Clock clock, Clock working) {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private record OnHost(boolean stopped, List<ExpiredCertificate> expired, Optional<ExpiredKubelet> kubelet) {}
+    private record OnHost(
+            ApiServers.StoppedPods stopped, List<ExpiredCertificate> expired, Optional<ExpiredKubelet> kubelet) {}
 
     /** @param answering the members whose hosts answer */
     KubernetesEvidence of(ClusterSpec cluster, List<NodeLayout> answering) throws InterruptedException {
 
         boolean kubeadm = MemberOwner.of(cluster).issuer() == MemberOwner.Issuer.KUBEADM;
         List<String> stopped = new ArrayList<>();
+        List<String> controllers = new ArrayList<>();
         List<ExpiredCertificate> expired = new ArrayList<>();
         Map<String, String> unread = new TreeMap<>();
         Map<String, ExpiredKubelet> kubelets = new TreeMap<>();
         for (HostReply<OnHost> reply : HostAnswers.await(answering, working, TIMEOUT, layout -> ask(layout, kubeadm))
                 .values()) {
             reply.failure().ifPresent(failure -> unread.put(reply.member(), failure.what()));
-            reply.value().filter(OnHost::stopped).ifPresent(_ -> stopped.add(reply.member()));
+            switch (reply.value().map(OnHost::stopped).orElse(ApiServers.StoppedPods.NONE)) {
+                case API_SERVER -> stopped.add(reply.member());
+                case CONTROLLER_MANAGER -> controllers.add(reply.member());
+                case NONE -> {}
+            }
             reply.value().map(OnHost::expired).ifPresent(expired::addAll);
             reply.value().flatMap(OnHost::kubelet).ifPresent(kubelet -> kubelets.put(reply.member(), kubelet));
         }
         return new KubernetesEvidence(
-                kubeadm ? Optional.of(cluster) : Optional.empty(), stopped, expired, unread, kubelets);
+                kubeadm ? Optional.of(cluster) : Optional.empty(), stopped, controllers, expired, unread, kubelets);
     }
 
     private OnHost ask(NodeLayout layout, boolean kubeadm) throws InterruptedException {
         return new OnHost(
-                ApiServers.isStoppedOn(layout),
+                ApiServers.stoppedOn(layout),
                 kubeadm ? expired(NodeCertificates.of(layout)) : List.of(),
                 kubeadm ? ExpiredKubelet.on(layout.host()) : Optional.empty());
     }

@@ -55,7 +55,7 @@ final class MemberSurvey {
         Node node = layout.node();
         List<Pending.Work<?>> queries = new ArrayList<>(List.of(
                 () -> RecordCopies.on(node),
-                () -> ApiServers.isStoppedOn(layout),
+                () -> ApiServers.stoppedOn(layout),
                 () -> StorageProblem.of(node),
                 () -> node.services().logTail(node.service(), RecentErrors.LINES)));
         if (broken) {

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Detectors for what keeps Kubernetes down although etcd may be healthy, and for hosts on which another system has to act. */
 final class KubernetesDetectors {
@@ -51,10 +52,18 @@ final class KubernetesDetectors {
     static Optional<Problem> apiServersStopped(ClusterEvidence evidence) {
         List<String> stopped = evidence.site().kubernetes().stopped();
         String text = "a recovery has stopped its API server, and moved its manifest to " + ApiServers.STOPPED;
+        List<String> controllers = evidence.site().kubernetes().stoppedControllers();
+        List<Cause> causes = new ArrayList<>(facts(Cause.Kind.API_SERVER_STOPPED, stopped, text));
+        causes.addAll(facts(
+                Cause.Kind.API_SERVER_STOPPED,
+                controllers,
+                "a restore has stopped kube-controller-manager, and moved its manifest to " + ApiServers.STOPPED));
         return Problem.ifAny(
                 ProblemKind.API_SERVERS_STOPPED,
-                facts(Cause.Kind.API_SERVER_STOPPED, stopped, text),
-                Repair.of(Action.START_API_SERVERS, stopped));
+                causes,
+                Repair.of(
+                        Action.START_API_SERVERS,
+                        Stream.concat(stopped.stream(), controllers.stream()).toList()));
     }
 
     /** No plan works on such a host. A reinstalled node has a repair of its own. */

@@ -1,8 +1,8 @@
 package dev.quorate.format.kubernetes;
 
 import dev.quorate.adapter.etcd.Bytes;
-import java.util.regex.Pattern;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /**
  * Reads {@code k8s:enc:PROVIDER:VERSION:NAME:}, which precedes the ciphertext. The name can contain colons, and about one ciphertext in
@@ -25,13 +25,15 @@ final class EncryptionHeader {
 
     /** @param length of the value, which begins with {@code start} */
     static String describe(Bytes start, int length) {
-        String text = new String(start.unsafeArray(), 0, Math.min(start.length(), MAX_LENGTH), StandardCharsets.ISO_8859_1);
+        String text =
+                new String(start.unsafeArray(), 0, Math.min(start.length(), MAX_LENGTH), StandardCharsets.ISO_8859_1);
         String[] parts = text.split(":", 5);
         if (parts.length < 5 || !parts[4].contains(":")) {
             return "encrypted";
         }
         String name = keyName(parts[2], parts[4], length - text.length() + parts[4].length());
-        return "encrypted by " + KubeValue.name(parts[2]) + " with " + (NAME.matcher(name).matches() ? name : "?");
+        return "encrypted by " + KubeValue.name(parts[2]) + " with "
+                + (NAME.matcher(name).matches() ? name : "?");
     }
 
     /** @param length of the name and the ciphertext, which begin with {@code text} */
@@ -44,7 +46,8 @@ final class EncryptionHeader {
                 case "kms" -> true; // its ciphertext begins with a control character
                 default -> colon - end > TOO_LONG_FOR_CHANCE;
             };
-            if (NAME.matcher(longer).matches() && (fits || ENDS_WITH_TIME.matcher(longer).matches())) {
+            if (NAME.matcher(longer).matches()
+                    && (fits || ENDS_WITH_TIME.matcher(longer).matches())) {
                 end = colon;
             }
         }

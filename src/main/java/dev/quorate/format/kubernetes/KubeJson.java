@@ -37,7 +37,9 @@ final class KubeJson {
 
     /** Whether {@link #decode} finds an object. Most other values are not parsed. */
     static boolean isObject(Bytes text) {
-        return text.startsWith(Bytes.of("{")) && text.text().contains("\"apiVersion\"") && decode(text).isPresent();
+        return text.startsWith(Bytes.of("{"))
+                && text.text().contains("\"apiVersion\"")
+                && decode(text).isPresent();
     }
 
     /** The same data, with fields sorted by name as kubectl shows them. */

@@ -73,7 +73,11 @@ public sealed interface KubeValue permits KubeObject, KubeValue.Unreadable {
      * whose watch breaks resumes after the last version that it has seen. The value identifies an object below any {@code --etcd-prefix}.
      */
     static boolean needsOwnRevision(Bytes key, Bytes value) {
-        return key.startsWith(Bytes.of(REGISTRY)) || isProtobuf(value) || isEncrypted(value) || isCbor(value) || KubeJson.isObject(value);
+        return key.startsWith(Bytes.of(REGISTRY))
+                || isProtobuf(value)
+                || isEncrypted(value)
+                || isCbor(value)
+                || KubeJson.isObject(value);
     }
 
     private static boolean isProtobuf(Bytes value) {

@@ -28,6 +28,8 @@ import java.util.Set;
 /**
  * Writes changes in transactions of many keys. A transaction succeeds only if all its keys are still in the state
  * {@code before}. If some are not, its response shows which, and it is repeated without them.
+ *
+ * <p>An object of Kubernetes gets a transaction, and so a revision, of its own.
  */
 final class GuardedWrites {
 
@@ -55,22 +57,17 @@ final class GuardedWrites {
         this.journal = journal;
     }
 
-    /** Begins a new transaction if {@code changes} do not fit into the present one. */
-    void addTogether(List<KeyChange> changes) {
-        if (batch.size() + changes.size() > MAX_KEYS
-                || bytes + changes.stream().mapToLong(KeyChange::size).sum() > MAX_BYTES) {
-            flush();
-        }
-        changes.forEach(this::add);
-    }
-
     void add(KeyChange change) {
         int size = change.size();
-        if (batch.size() == MAX_KEYS || bytes + size > MAX_BYTES) {
+        boolean alone = change.isOfKubernetes();
+        if (alone || batch.size() == MAX_KEYS || bytes + size > MAX_BYTES) {
             flush();
         }
         batch.add(change);
         bytes += size;
+        if (alone) {
+            flush();
+        }
     }
 
     /**
@@ -155,11 +152,16 @@ final class GuardedWrites {
         for (KeyChange change : changes) {
             if (revisions.getOrDefault(change.key(), 0L) == revisionBefore(change)) {
                 unchanged.add(change);
-            } else {
+            } else if (revisions.containsKey(change.key()) || !mayBeCollected(change)) {
                 refused.add(change.key());
             }
         }
         return unchanged;
+    }
+
+    /** Once an owner is deleted, Kubernetes may be quicker to delete its dependents. That is no conflict. */
+    private static boolean mayBeCollected(KeyChange change) {
+        return change.kind() == KeyChange.Kind.DELETED && change.isOfKubernetes();
     }
 
     /** How many keys were changed. */

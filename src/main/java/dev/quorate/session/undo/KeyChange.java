@@ -2,6 +2,7 @@ package dev.quorate.session.undo;
 
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyValue;
+import dev.quorate.format.kubernetes.KubeValue;
 import java.util.Optional;
 
 /** A key before and after a change; a state is empty if the key does not exist in it. */
@@ -36,6 +37,16 @@ public record KeyChange(Optional<KeyValue> before, Optional<KeyValue> after) {
     KeyChange keepingLease() {
         long lease = before.map(KeyValue::lease).orElse(0L);
         return new KeyChange(before, after.map(state -> new KeyValue(state.key(), state.value(), 0, 0, 0, lease)));
+    }
+
+    /** See {@link KubeValue#needsOwnRevision}. */
+    boolean isOfKubernetes() {
+        return after.filter(KeyChange::isOfKubernetes).isPresent()
+                || before.filter(KeyChange::isOfKubernetes).isPresent();
+    }
+
+    private static boolean isOfKubernetes(KeyValue state) {
+        return KubeValue.needsOwnRevision(state.key(), state.value());
     }
 
     /** The number of bytes in the key and its new value. */

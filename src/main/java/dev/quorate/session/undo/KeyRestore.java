@@ -29,11 +29,17 @@ import java.util.stream.Collectors;
 /**
  * Restores keys to another state: shows what would change, asks for confirmation, and writes the keys that nobody else has
  * changed in the meantime. This can be undone like any other write.
+ *
+ * @param toContinue what the operator does if only some keys were written, as an imperative
  */
-public record KeyRestore(Connections connections, UndoJournal journal) {
+public record KeyRestore(Connections connections, UndoJournal journal, String toContinue) {
 
     /** Maximum number of keys or leases that a message names. */
     private static final int NAMED = 5;
+
+    public KeyRestore(Connections connections, UndoJournal journal) {
+        this(connections, journal, "run the command again");
+    }
 
     /**
      * Makes {@code changes}. They are opened twice: once to show them, and once to write them.
@@ -76,6 +82,10 @@ public record KeyRestore(Connections connections, UndoJournal journal) {
             return;
         }
         show.accept(preview);
+        if (preview.addsKubernetesObjects()) {
+            invocation.note(
+                    "warning: Kubernetes can delete objects again if their owners were deleted too; kube restore prevents that");
+        }
         Set<Long> leases = leases(invocation, preview);
         if (invocation.dryRun()) {
             invocation.note(preview.summary("would be"));
@@ -96,9 +106,9 @@ public record KeyRestore(Connections connections, UndoJournal journal) {
      */
     public record Written(Set<Bytes> refused, long revision) {}
 
-    /** Makes changes in their order and without leases, for a caller that has shown them and asked. A group that fits is one transaction. */
-    public Written write(Invocation invocation, List<List<KeyChange>> groups) {
-        GuardedWrites writes = write(invocation, Set.of(), target -> groups.forEach(target::addTogether));
+    /** Makes changes in their order and without leases, for a caller that has shown them and asked. */
+    public Written write(Invocation invocation, List<KeyChange> changes) {
+        GuardedWrites writes = write(invocation, Set.of(), target -> changes.forEach(target::add));
         return new Written(Set.copyOf(writes.refused()), writes.revision());
     }
 
@@ -136,7 +146,7 @@ public record KeyRestore(Connections connections, UndoJournal journal) {
         } catch (FailureException e) {
             if (writes.written() > 0) {
                 invocation.note(writes.written()
-                        + " keys were changed before the failure; run the command again to continue, or run kv"
+                        + " keys were changed before the failure; " + toContinue + " to continue, or run kv"
                         + " revert --last to undo the changes");
             }
             throw e;
@@ -202,6 +212,7 @@ public record KeyRestore(Connections connections, UndoJournal journal) {
         private Optional<KeyChange> largest = Optional.empty();
         private long written;
         private long deleted;
+        private long addedObjects;
 
         void add(KeyChange change) {
             if (largest.isEmpty() || change.size() > largest.get().size()) {
@@ -215,11 +226,18 @@ public record KeyRestore(Connections connections, UndoJournal journal) {
             } else {
                 written++;
             }
+            if (change.kind() == KeyChange.Kind.ADDED && change.isOfKubernetes()) {
+                addedObjects++;
+            }
             change.after().map(KeyValue::lease).filter(lease -> lease != 0).ifPresent(leases::add);
         }
 
         Optional<KeyChange> largest() {
             return largest;
+        }
+
+        boolean addsKubernetesObjects() {
+            return addedObjects > 1;
         }
 
         boolean isEmpty() {

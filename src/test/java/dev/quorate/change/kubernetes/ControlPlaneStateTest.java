@@ -29,6 +29,21 @@ class ControlPlaneStateTest {
                 .isEqualTo(used);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        manifest kube-controller-manager,process kubelet                       | ''
+        stopped kube-controller-manager,process kubelet                        | ''
+        manifest kube-controller-manager                                       | the kubelet is not running
+        process kube-controller-manager,process kubelet                        | it is not a static pod
+        stopped kube-controller-manager,stopped kube-apiserver,process kubelet | a recovery has stopped the API server
+        """)
+    void aControllerManagerIsStoppedOnlyIfItWouldStartAgain(String facts, String obstacle) {
+        assertThat(ControlPlaneState.parse(facts.replace(',', '\n'))
+                        .controllersObstacle()
+                        .orElse(""))
+                .isEqualTo(obstacle);
+    }
+
     @Test
     void isDownOnlyWhenNoManifestAndNoProcessIsLeft() {
         String stopped = "interrupted yes\nstopped kube-apiserver\n";

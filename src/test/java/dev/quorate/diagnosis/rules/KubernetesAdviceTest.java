@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.change.recovery.RecoveryPhase;
 import dev.quorate.change.recovery.UnfinishedRecovery;
 import dev.quorate.cluster.advice.Advice;
+import dev.quorate.diagnosis.evidence.KubernetesEvidence;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +30,15 @@ class KubernetesAdviceTest {
         assertThat(stopped.advice()).map(Advice::command).containsExactly("kube restart prod");
         assertThat(expired.condition()).isEqualTo(ClusterCondition.CERTIFICATES_EXPIRED);
         assertThat(expired.advice()).map(Advice::command).containsExactly("recover certificates prod");
+    }
+
+    @Test
+    void aControllerManagerThatARestoreLeftStoppedIsStarted() {
+        Diagnosis found = healthy.with(new KubernetesEvidence(
+                        Optional.empty(), List.of(), List.of("etcd1"), List.of(), Map.of(), Map.of()))
+                .diagnosis();
+
+        assertThat(found.advice()).map(Advice::command).containsExactly("kube restart prod");
     }
 
     @Test

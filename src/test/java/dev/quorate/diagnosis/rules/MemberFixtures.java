@@ -55,12 +55,14 @@ final class MemberFixtures {
                     .withService(ServiceSpec.STATIC_PODS)),
             List.of(),
             List.of(),
+            List.of(),
             Map.of(),
             Map.of());
     static final KubernetesEvidence API_SERVER_STOPPED =
-            new KubernetesEvidence(Optional.empty(), List.of("etcd1"), List.of(), Map.of(), Map.of());
+            new KubernetesEvidence(Optional.empty(), List.of("etcd1"), List.of(), List.of(), Map.of(), Map.of());
     static final KubernetesEvidence KUBEADM_EXPIRED = new KubernetesEvidence(
             Optional.empty(),
+            List.of(),
             List.of(),
             List.of(new ExpiredCertificate("etcd1", "apiserver.crt", Instant.EPOCH)),
             Map.of(),

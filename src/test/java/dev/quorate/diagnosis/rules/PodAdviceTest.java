@@ -130,7 +130,7 @@ class PodAdviceTest {
     void anExpiredKubeletIsRenewedBeforePodsAreStarted() {
         var kubelet = new ExpiredKubelet("/etc/kubernetes/kubelet.conf", Instant.EPOCH, "cp1", false);
         var kubernetes = new KubernetesEvidence(
-                MemberFixtures.PODS.pods(), List.of(), List.of(), Map.of(), Map.of("etcd1", kubelet));
+                MemberFixtures.PODS.pods(), List.of(), List.of(), List.of(), Map.of(), Map.of("etcd1", kubelet));
 
         assertThat(new BrokenCluster()
                         .stopped(2, 10)

@@ -1,14 +1,13 @@
 package dev.quorate.format.kubernetes;
 
-import dev.quorate.adapter.etcd.Bytes;
-import java.util.List;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.kernel.output.ProtobufMessage;
 import dev.quorate.kernel.output.RawText;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -53,7 +53,8 @@ public final class KubernetesKeys {
     void put(String key, Slice value) {
         Bytes header = head(value, HEADER_LENGTH);
         if (KubeValue.isEncrypted(header) || key.startsWith(SECRETS)) {
-            encryptionByKey.put(key, KubeValue.encryption(header, value.length()).intern());
+            encryptionByKey.put(
+                    key, KubeValue.encryption(header, value.length()).intern());
         } else {
             encryptionByKey.remove(key);
         }

@@ -1,13 +1,10 @@
 package dev.quorate.feature.data.kube;
 
 import dev.quorate.adapter.etcd.Bytes;
-import dev.quorate.adapter.etcd.DeleteRequest;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.KeyRange;
-import dev.quorate.adapter.etcd.Operation;
 import dev.quorate.adapter.etcd.PutRequest;
 import dev.quorate.adapter.etcd.RangeRequest;
-import dev.quorate.adapter.etcd.TxnRequest;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Polling;
@@ -16,9 +13,10 @@ import dev.quorate.format.kubernetes.KubeObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Gatherers;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Makes the garbage collector of Kubernetes forget which owners were deleted, by means of etcd alone.
@@ -27,18 +25,24 @@ import java.util.stream.Gatherers;
  * appears again. Whenever it examines an object of such an owner, it deletes the object without asking the API server. That can happen
  * long after a restore, so no order of writing is safe. New UIDs are not possible either, because encrypted objects contain the old ones.
  *
- * <p>So 500 temporary owners of one temporary object are deleted. The collector deletes that object only after it has found every owner
- * absent, which proves that they have displaced the earlier entries.
+ * <p>So a temporary object names 500 owners that never existed. The collector deletes that object only after it has found every owner
+ * absent, which proves that they have displaced the earlier entries. The proof would also pass with a larger cache, and the size is private
+ * to Kubernetes, so this is done only for the releases in whose source it was read.
  */
 record GarbageCollector(EtcdClient client, KubeRegistry now, Sleeper sleeper) {
-    static final int REMEMBERED_OWNERS = 500;
+    /** The argument of {@code NewReferenceCache} in {@code pkg/controller/garbagecollector}, in the minor releases below. */
+    private static final int REMEMBERED_OWNERS = 500;
+
+    private static final int FIRST_CHECKED = 27;
+    private static final int LAST_CHECKED = 37;
 
     /** No controller acts on a Lease that it does not know. */
     private static final String LEASES = "leases/kube-system/";
 
     private static final String LEASE = "\"apiVersion\":\"coordination.k8s.io/v1\",\"kind\":\"Lease\"";
-    private static final int PUTS_PER_TRANSACTION = 100;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    /** A new controller manager must first become the leader, and read all objects. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
     private static final Duration INTERVAL = Duration.ofMillis(200);
 
     /** After this time, etcd removes what a killed command has left. */
@@ -49,6 +53,21 @@ record GarbageCollector(EtcdClient client, KubeRegistry now, Sleeper sleeper) {
         List<StoredObject> leases = new ArrayList<>();
         now.eachBelow(LEASES, leases::add);
         return !leases.isEmpty() && leases.stream().allMatch(lease -> lease.value() instanceof KubeObject);
+    }
+
+    /** Why {@link #forgetOwners} cannot be relied on. */
+    Optional<String> obstacle() {
+        if (!isReachable()) {
+            return Optional.of("the Leases of kube-system are encrypted or are not in this etcd cluster");
+        }
+        List<Integer> possible = new ControllerRecords(now).minorVersions();
+        if (possible.isEmpty()) {
+            return Optional.of("etcd does not show the version of Kubernetes");
+        }
+        return possible.stream()
+                .filter(minor -> minor < FIRST_CHECKED || minor > LAST_CHECKED)
+                .findFirst()
+                .map(minor -> "it was not checked for Kubernetes 1.%d, which this cluster may run".formatted(minor));
     }
 
     /** @return whether the collector has confirmed it in time */
@@ -68,8 +87,7 @@ record GarbageCollector(EtcdClient client, KubeRegistry now, Sleeper sleeper) {
         String name = "quorate-restore-" + UUID.randomUUID();
         long lease = client.leases().grant(TTL.toSeconds(), 0).id();
         try {
-            create(name, owners, lease);
-            client.keys().delete(new DeleteRequest(KeyRange.prefix(key(name + "-")), false));
+            client.keys().put(PutRequest.of(key(name), orphan(name, owners)).withLease(lease));
             RangeRequest orphan = RangeRequest.of(KeyRange.single(key(name))).withKeysOnly(true);
             return new Polling(sleeper, TIMEOUT, INTERVAL)
                             .until(() -> client.keys().range(orphan).keyValues().isEmpty())
@@ -84,30 +102,17 @@ record GarbageCollector(EtcdClient client, KubeRegistry now, Sleeper sleeper) {
         }
     }
 
-    /** The references are in reverse order, so that looking up one that has left the cache does not displace the next. */
-    private void create(String name, int owners, long lease) {
-        List<Operation> puts = new ArrayList<>();
-        List<String> references = new ArrayList<>();
-        for (int number = 0; number < owners; number++) {
-            String owner = String.format(Locale.ROOT, "%s-%03d", name, number);
-            String identity = identity(owner);
-            puts.add(put(owner, identity, lease));
-            references.addFirst("{" + LEASE + "," + identity + "}");
-        }
-        puts.add(put(name, identity(name) + ",\"ownerReferences\":[" + String.join(",", references) + "]", lease));
-        puts.stream()
-                .gather(Gatherers.windowFixed(PUTS_PER_TRANSACTION))
-                .forEach(batch -> client.keys().transact(new TxnRequest(List.of(), batch, List.of())));
+    /** The API server reads JSON, whichever format it writes. */
+    private static Bytes orphan(String name, int owners) {
+        String references = IntStream.range(0, owners)
+                .mapToObj(number -> "{" + LEASE + "," + identity(name + "-" + number) + "}")
+                .collect(Collectors.joining(","));
+        return Bytes.of("{%s,\"metadata\":{\"namespace\":\"kube-system\",%s,\"ownerReferences\":[%s]},\"spec\":{}}"
+                .formatted(LEASE, identity(name), references));
     }
 
     private static String identity(String name) {
         return "\"name\":\"%s\",\"uid\":\"%s\"".formatted(name, UUID.randomUUID());
-    }
-
-    /** The API server reads JSON, whichever format it writes. */
-    private Operation put(String name, String metadata, long lease) {
-        String object = "{%s,\"metadata\":{\"namespace\":\"kube-system\",%s},\"spec\":{}}".formatted(LEASE, metadata);
-        return new Operation.Put(PutRequest.of(key(name), Bytes.of(object)).withLease(lease));
     }
 
     private Bytes key(String name) {

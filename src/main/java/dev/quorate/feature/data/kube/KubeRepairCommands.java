@@ -5,7 +5,6 @@ import dev.quorate.backup.history.ClusterPast;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.PointInTime;
-import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
@@ -20,8 +19,6 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.session.passphrase.SudoFlags;
-import dev.quorate.session.undo.KeyRestore;
-import dev.quorate.session.undo.UndoJournal;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,7 +40,7 @@ final class KubeRepairCommands implements CommandGroup {
             Flag.bool("overwrite", "also replace existing objects that have changed");
 
     private static final String RESTORE = """
-        Lists the objects and asks for confirmation. The command creates the objects that are missing or are being deleted, including encrypted Secrets and custom resources. It never deletes one of your objects. After 10 seconds it reads the objects again, and fails if Kubernetes has deleted any. Objects that had a lease, such as events, are skipped. If you specify a single object together with --rev, --at or --snapshot, an existing object is replaced. To undo the restore, run kv revert --last.
+        Lists the objects and asks for confirmation. The command creates the objects that are missing or are being deleted, including encrypted Secrets and custom resources. It never deletes one of your objects. If kube-controller-manager runs as a static pod on the hosts of the members, it is stopped while the objects are written. After 10 seconds it reads the objects again, and fails if Kubernetes has deleted any. Objects that had a lease, such as events, are skipped. If you specify a single object together with --rev, --at or --snapshot, an existing object is replaced. To undo the restore, run kv revert --last.
 
         Kubernetes compacts its history every 5 minutes. After that, the objects are available only from a snapshot or a continuous backup.
 
@@ -51,7 +48,7 @@ final class KubeRepairCommands implements CommandGroup {
           kube restore secrets/db -n shop --snapshot backup.db
         """;
     private static final String RESTART = """
-        Applies to API servers that run as static pods on the hosts of the members. Each API server is restarted together with its controller manager, scheduler and kubelet, and must be ready before the next one is restarted. API servers that an interrupted recovery left stopped are started.
+        Applies to API servers that run as static pods on the hosts of the members. Each API server is restarted together with its controller manager, scheduler and kubelet, and must be ready before the next one is restarted. Pods that an interrupted recovery or restore left stopped are started.
 
           kube restart prod --dry-run
         """;
@@ -80,7 +77,9 @@ final class KubeRepairCommands implements CommandGroup {
                                 ClusterPast.AT,
                                 SNAPSHOT,
                                 OVERWRITE,
-                                KubeCommands.PREFIX)
+                                KubeCommands.PREFIX,
+                                SudoFlags.FILE,
+                                SudoFlags.ENVIRONMENT)
                         .inScripts(KubeRepairCommands::wanted)
                         .runs(this::restore),
                 CommandSpec.named(RestartApiServers.NAME, "Restarts the Kubernetes API servers, one at a time")
@@ -95,14 +94,12 @@ final class KubeRepairCommands implements CommandGroup {
                                 .run(invocation, choice.cluster(invocation), new RestartApiServers(new ApiServers()))));
     }
 
-    private void restore(Invocation invocation) throws InterruptedException {
+    private void restore(Invocation invocation) throws Exception {
         WantedObject wanted = wanted(invocation);
         EtcdClient client = shared.connections().client();
         var now = new KubeRegistry(client.keys(), invocation.get(KubeCommands.PREFIX), 0);
-        var journal = new UndoJournal(shared.stateDirectory(), shared.sessions(), shared.clock());
-        var keys = new KeyRestore(shared.connections(), journal);
         read(invocation, new ObjectSources(client, now, shared.past(), wanted, invocation::note))
-                .run(invocation, new ObjectWriter(invocation, keys, new GarbageCollector(client, now, Sleeper.real())));
+                .run(invocation, ObjectWriter.of(invocation, shared, now));
     }
 
     private static ObjectRestore read(Invocation invocation, ObjectSources sources) throws InterruptedException {

@@ -18,8 +18,11 @@ record LostObjects(List<StoredObject> replaced, List<StoredObject> gone) {
     /** A controller that sees its object a moment before these creates more of them, and then deletes any that it has too many. */
     private static final Set<String> INTERCHANGEABLE = Set.of("pods", "endpointslices");
 
-    /** @param revision of the last write of the restore */
-    static LostObjects among(List<StoredObject> written, long revision, KubeRegistry now) {
+    /**
+     * @param restored also has the objects that a controller was quicker to create
+     * @param revision of the last write of the restore
+     */
+    static LostObjects among(List<StoredObject> written, OwnerGraph restored, long revision, KubeRegistry now) {
         Map<String, StoredObject> present = new HashMap<>();
         written.stream()
                 .map(object -> object.name().namespace().isEmpty()
@@ -37,7 +40,6 @@ record LostObjects(List<StoredObject> replaced, List<StoredObject> gone) {
                 lost.add(object);
             }
         }
-        var restored = new OwnerGraph(written);
         var result = new LostObjects(new ArrayList<>(), new ArrayList<>());
         for (StoredObject object : lost) {
             Optional<StoredObject> successor = present.values().stream()
@@ -59,6 +61,10 @@ record LostObjects(List<StoredObject> replaced, List<StoredObject> gone) {
     private static boolean replaces(StoredObject other, StoredObject lost) {
         return INTERCHANGEABLE.contains(lost.resource().path())
                 && other.resource().equals(lost.resource())
-                && !Collections.disjoint(OwnerReference.of(other), OwnerReference.of(lost));
+                && !Collections.disjoint(ownerNames(other), ownerNames(lost));
+    }
+
+    private static List<WantedObject> ownerNames(StoredObject object) {
+        return OwnerReference.of(object).stream().map(OwnerReference::object).toList();
     }
 }

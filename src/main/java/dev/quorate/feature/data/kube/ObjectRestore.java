@@ -52,7 +52,7 @@ record ObjectRestore(RestoredObjects objects, List<String> warnings, String from
         }
     }
 
-    void run(Invocation invocation, ObjectWriter writer) throws InterruptedException {
+    void run(Invocation invocation, ObjectWriter writer) throws Exception {
         List<Entry> writes = objects.writes();
         if (invocation.dryRun()) {
             invocation.print(objects);
@@ -61,10 +61,11 @@ record ObjectRestore(RestoredObjects objects, List<String> warnings, String from
         }
         noteOthers(invocation);
         warnings.forEach(invocation::note);
-        writer.notice(writes).ifPresent(invocation::note);
+        writer.announce(writes);
         if (invocation.dryRun()) {
             invocation.note("%s would be restored with %s".formatted(RestoreResultView.objects(writes.size()), from));
         } else if (writes.isEmpty()) {
+            writer.finishEarlier();
             invocation.print(new RestoreResultView(0));
         } else {
             new Confirmation(invocation).of(new Risk.Disruption(consequence(writes.size())));

@@ -1,9 +1,12 @@
 package dev.quorate.feature.data.kube;
 
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.data.kube.RestoredObjects.Entry;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.session.undo.KeyChange;
 import dev.quorate.session.undo.KeyRestore;
+import dev.quorate.session.undo.UndoJournal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -11,66 +14,99 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Writes restored objects so that Kubernetes keeps them, and checks that it has. */
-record ObjectWriter(Invocation invocation, KeyRestore keys, GarbageCollector collector) {
+/**
+ * Writes restored objects so that Kubernetes keeps them, and checks that it has.
+ *
+ * @param unfinished present if an earlier restore has left a controller manager stopped
+ */
+record ObjectWriter(
+        Invocation invocation,
+        KeyRestore keys,
+        GarbageCollector collector,
+        CollectorReset reset,
+        Optional<ControllerPause> unfinished) {
     private static final Duration BEFORE_CHECK = Duration.ofSeconds(10);
 
     /** @param skipped the entries that Kubernetes has changed before they were written */
     record Outcome(List<Entry> skipped, LostObjects lost) {}
 
-    /** What the operator must know before the confirmation. */
-    Optional<String> notice(List<Entry> writes) {
-        if (!needsReset(writes)) {
-            return Optional.empty();
+    /** Inspects the hosts, if there are any. */
+    static ObjectWriter of(Invocation invocation, SharedServices shared, KubeRegistry now) {
+        var journal = new UndoJournal(shared.stateDirectory(), shared.sessions(), shared.clock());
+        var keys = new KeyRestore(shared.connections(), journal);
+        var collector = new GarbageCollector(shared.connections().client(), now, Sleeper.real());
+        // Every API server creates this namespace.
+        if (now.at(StoredObject.namespacePath("kube-system")).isEmpty()) {
+            return new ObjectWriter(
+                    invocation, keys, collector, new CollectorReset.WithoutKubernetes(), Optional.empty());
         }
-        if (collector.isReachable()) {
-            return Optional.of(
-                    ("Quorate will first create and delete %d temporary Leases in kube-system, so that the garbage"
-                                    + " collector of Kubernetes forgets which owners were deleted")
-                            .formatted(GarbageCollector.REMEMBERED_OWNERS + 1));
-        }
-        return Optional.of(
-                "warning: restart every kube-controller-manager before you continue. Its garbage collector remembers"
-                        + " deleted owners, and can delete restored objects again. Quorate cannot prevent that, because the Leases of"
-                        + " kube-system are encrypted or are not in this etcd cluster");
+        Optional<ControllerPause> pause = ControllerPause.of(invocation, shared, collector.client(), now.prefix());
+        CollectorReset reset = CollectorReset.choose(pause, collector);
+        return new ObjectWriter(
+                invocation,
+                keys,
+                collector,
+                reset,
+                pause.filter(found -> !found.managers().stopped().isEmpty()));
     }
 
-    Outcome write(List<Entry> writes) throws InterruptedException {
-        boolean resets = needsReset(writes) && collector.isReachable();
-        boolean confirmed = resets && reset();
-        Map<String, KeyChange> changes = writes.stream()
-                .collect(Collectors.toMap(entry -> entry.earlier().path(), Entry::change));
-        List<StoredObject> objects = writes.stream().map(Entry::earlier).toList();
-        KeyRestore.Written result = keys.write(
-                invocation,
-                new OwnerGraph(objects)
-                        .inOrder().stream()
-                                .map(group -> group.stream()
-                                        .map(object -> changes.get(object.path()))
-                                        .toList())
-                                .toList());
-        if (hasKubernetes()) {
-            awaitControllers(confirmed);
+    /** Any object that comes back may be an owner, also of objects that its controller has yet to create. */
+    void announce(List<Entry> writes) {
+        if (unfinished.isPresent()) {
+            invocation.note("an earlier restore has left kube-controller-manager stopped; it will be started again");
         }
+        if (!writes.isEmpty()) {
+            reset.notice().ifPresent(invocation::note);
+        }
+    }
+
+    /** Starts what an earlier restore has left stopped. */
+    void finishEarlier() throws InterruptedException {
+        if (unfinished.isPresent()) {
+            unfinished.get().start();
+            unfinished.get().awaitStarted();
+        }
+    }
+
+    Outcome write(List<Entry> writes) throws Exception {
+        List<StoredObject> objects = writes.stream().map(Entry::earlier).toList();
+        var graph = new OwnerGraph(objects);
+        List<KeyChange> changes = inOrder(writes, graph);
+        KeyRestore.Written result = switch (reset) {
+            case CollectorReset.WithoutKubernetes _ -> keys.write(invocation, changes);
+            case CollectorReset.ByPause(ControllerPause pause) -> writeDuring(pause, changes);
+            case CollectorReset.ByLease _ -> writeAfterLease(changes);
+            case CollectorReset.ByOperator _ -> writeAfterRestart(changes);
+        };
         Predicate<StoredObject> skipped =
                 object -> result.refused().contains(object.stored().key());
         return new Outcome(
                 writes.stream().filter(entry -> skipped.test(entry.earlier())).toList(),
-                LostObjects.among(objects.stream().filter(skipped.negate()).toList(), result.revision(), newest()));
+                LostObjects.among(
+                        objects.stream().filter(skipped.negate()).toList(), graph, result.revision(), newest()));
     }
 
-    /** Any object that comes back may be an owner, also of objects that its controller has yet to create. */
-    private boolean needsReset(List<Entry> writes) {
-        return !writes.isEmpty() && hasKubernetes();
+    /** A namespace that is being deleted comes first, because that stops the deletion. */
+    private static List<KeyChange> inOrder(List<Entry> writes, OwnerGraph graph) {
+        Map<String, KeyChange> changes = writes.stream()
+                .collect(Collectors.toMap(entry -> entry.earlier().path(), Entry::change));
+        boolean missing = writes.stream()
+                .anyMatch(entry ->
+                        entry.earlier().isNamespace() && entry.present().isEmpty());
+        List<StoredObject> order = missing ? graph.withNamespaceLast() : graph.inOrder();
+        return order.stream().map(object -> changes.get(object.path())).toList();
     }
 
-    /** Every API server creates this namespace. */
-    private boolean hasKubernetes() {
-        return collector.now().at(StoredObject.namespacePath("kube-system")).isPresent();
+    private KeyRestore.Written writeDuring(ControllerPause pause, List<KeyChange> changes) throws Exception {
+        KeyRestore.Written result = pause.during(() -> keys.write(invocation, changes));
+        pause.awaitStarted();
+        awaitControllers(true);
+        return result;
     }
 
     /** A controller manager that is stopped remembers nothing, so the restore goes on without a response. */
-    private boolean reset() throws InterruptedException {
+    private KeyRestore.Written writeAfterLease(List<KeyChange> changes) throws InterruptedException {
+        finishEarlier();
         invocation.note("waiting for the garbage collector");
         boolean confirmed = collector.forgetOwners();
         if (!confirmed) {
@@ -78,7 +114,18 @@ record ObjectWriter(Invocation invocation, KeyRestore keys, GarbageCollector col
                     "warning: the garbage collector has not responded, and may delete restored objects later. If"
                             + " kube-controller-manager is running, restart it, and then run this command again");
         }
-        return confirmed;
+        KeyRestore.Written result = keys.write(invocation, changes);
+        awaitControllers(confirmed);
+        return result;
+    }
+
+    private KeyRestore.Written writeAfterRestart(List<KeyChange> changes) throws InterruptedException {
+        finishEarlier();
+        KeyRestore.Written result = keys.write(invocation, changes);
+        awaitControllers(false);
+        invocation.note(
+                "if you have not restarted kube-controller-manager since the deletion, restart it now, and then run this command again");
+        return result;
     }
 
     private void awaitControllers(boolean collectorRuns) throws InterruptedException {
@@ -87,7 +134,7 @@ record ObjectWriter(Invocation invocation, KeyRestore keys, GarbageCollector col
         collector.sleeper().sleep(BEFORE_CHECK);
         if (collectorRuns && !collector.catchesUp()) {
             invocation.note(
-                    "warning: the garbage collector is still busy; to check the objects later, run this command with --dry-run");
+                    "warning: the garbage collector may still be busy; to check the objects later, run this command with --dry-run");
         }
     }
 

@@ -29,6 +29,11 @@ final class OwnerGraph {
                             .computeIfAbsent(owner.path(), _ -> new ArrayList<>())
                             .add(object));
         }
+        // A Deployment would create only its newest ReplicaSet again.
+        dependents
+                .values()
+                .forEach(owned -> owned.sort(
+                        Comparator.comparingLong(object -> -object.stored().createRevision())));
     }
 
     /** Those that are in this graph. */
@@ -40,25 +45,44 @@ final class OwnerGraph {
     }
 
     /**
-     * All objects, each after all its owners, because the garbage collector deletes an object whose owners are missing. A group is an
-     * object with its dependents. It belongs into one transaction, because a controller creates what its object lacks.
+     * All objects, each after all its owners, because the garbage collector deletes an object whose owners are missing. The dependents
+     * follow at once, because a controller creates what its object lacks.
      */
-    List<List<StoredObject>> inOrder() {
+    List<StoredObject> inOrder() {
         List<StoredObject> sorted = objects.stream()
                 .sorted(Comparator.comparingLong(OwnerGraph::rank))
                 .toList();
         Set<String> placed = new HashSet<>();
-        List<List<StoredObject>> groups = new ArrayList<>();
+        List<StoredObject> order = new ArrayList<>();
         for (StoredObject object : sorted) {
             if (object.isNamespace() || owners(object).isEmpty()) {
-                groups.add(withDependents(object, placed));
+                order.addAll(withDependents(object, placed));
             }
         }
         // What is left depends on a cycle of owners.
-        groups.add(sorted.stream()
-                .filter(object -> !placed.contains(object.path()))
-                .toList());
-        return groups;
+        sorted.stream().filter(object -> !placed.contains(object.path())).forEach(order::add);
+        return order;
+    }
+
+    /**
+     * The order for a namespace that is missing. It comes last, followed only by what it owns: until then, the API server lets no
+     * controller create an object in it, so none can take the name of one that is still to be written.
+     */
+    List<StoredObject> withNamespaceLast() {
+        List<StoredObject> order = new ArrayList<>();
+        List<StoredObject> last = new ArrayList<>();
+        Set<String> postponed = new HashSet<>();
+        for (StoredObject object : inOrder()) {
+            if (object.isNamespace()
+                    || owners(object).stream().map(StoredObject::path).anyMatch(postponed::contains)) {
+                postponed.add(object.path());
+                last.add(object);
+            } else {
+                order.add(object);
+            }
+        }
+        order.addAll(last);
+        return order;
     }
 
     /** Any object may own an encrypted one. Those come last, the oldest first: an owner is usually older than its dependents. */

@@ -123,10 +123,12 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
     private void revert(Invocation invocation) throws InterruptedException {
         Keys keys = connections.client().keys();
         KeyRestore restore = new KeyRestore(connections, journal);
+        if (invocation.get(LAST)) {
+            undoLast(invocation, keys);
+            return;
+        }
         if (invocation.get(KEY).isEmpty()) {
-            restore.run(
-                    invocation,
-                    invocation.get(LAST) ? lastWrites(invocation, keys) : List.of(fromFile(invocation, keys)));
+            restore.run(invocation, List.of(fromFile(invocation, keys)));
             return;
         }
         Bytes key = Bytes.of(invocation.get(KEY).get());
@@ -195,7 +197,8 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
         }
     }
 
-    private List<KeyChanges.Source> lastWrites(Invocation invocation, Keys keys) {
+    /** An undo that stops halfway is itself the last write, so the same command would not continue it. */
+    private void undoLast(Invocation invocation, Keys keys) {
         long cluster = clusterId();
         List<UndoJournal.Write> writes = journal.last(cluster);
         if (writes.isEmpty()) {
@@ -208,10 +211,15 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
             invocation.note("Undoing the last write from this machine (revision %d). Run the command again to redo it."
                     .formatted(writes.getLast().revision()));
         }
-        return journal.fileOf(writes)
-                .map(file -> List.of(file.undone()))
+        Optional<UndoFile> saved = journal.fileOf(writes);
+        String toContinue = saved.map(file ->
+                        "run kv revert --undo-file " + Quoting.of(file.path().toString()))
+                .orElse("run kv revert KEY --prefix --rev %d for the other keys"
+                        .formatted(writes.getFirst().revision() - 1));
+        List<KeyChanges.Source> changes = saved.map(file -> List.of(file.undone()))
                 .orElseGet(() -> WriteSpan.of(writes).stream()
                         .map(span -> span.undone(keys))
                         .toList());
+        new KeyRestore(connections, journal, toContinue).run(invocation, changes);
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.feature.data.mirror;
 
+import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.Operation;
@@ -8,6 +9,7 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.adapter.etcd.WatchRequest;
 import dev.quorate.base.concurrent.BoundedCalls;
+import dev.quorate.format.kubernetes.KubeValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -58,10 +60,16 @@ final class Mirror {
         try (RangePages pages = source.keys().pages(RangeRequest.of(request.range()));
                 BoundedCalls writes = new BoundedCalls(IN_FLIGHT)) {
             for (KeyValue one : pages.keyValues()) {
-                if (batch.fullFor((long) one.key().length() + one.value().length())) {
+                Bytes key = request.renamed(one.key());
+                boolean alone = KubeValue.needsOwnRevision(key, one.value());
+                if (alone
+                        || batch.fullFor((long) one.key().length() + one.value().length())) {
                     write(batch, writes);
                 }
-                batch.put(request.renamed(one.key()), one.value());
+                batch.put(key, one.value());
+                if (alone) {
+                    write(batch, writes);
+                }
             }
             write(batch, writes);
             writes.awaitAll();

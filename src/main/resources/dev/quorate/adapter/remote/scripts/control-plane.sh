@@ -1,5 +1,6 @@
 #!/bin/sh
-# The static pods of a Kubernetes control plane, except etcd. $1 is show, stop, start, restart, or ready or status with the API server's URL.
+# The static pods of a Kubernetes control plane, except etcd. $1 is show, stop, start, restart, stop-controllers, start-controllers,
+# restart-kubelet, or ready or status with the API server's URL.
 # A pod is stopped while its manifest is in the folder $stopped. That folder exists until all are started again.
 set -eu
 base=/etc/kubernetes
@@ -53,6 +54,8 @@ keep_old() { mv "$1" "$base/${1##*/}.$(date -u +%Y%m%dT%H%M%SZ)"; }
 show() {
     [ -d "$base" ] || return 0
     [ ! -d "$stopped" ] || echo "interrupted yes"
+    echo "hostname $(uname -n)"
+    [ -z "$(processes kubelet)" ] || echo "process kubelet"
     for program in $programs; do
         [ -z "$(files "$program" "$manifests")" ] || echo "manifest $program"
         [ -z "$(files "$program" "$stopped")" ] || echo "stopped $program"
@@ -60,7 +63,7 @@ show() {
     done
     { files kube-apiserver "$stopped" && files kube-apiserver "$manifests"; } | while read -r file; do
         grep -v '^[[:space:]]*#' "$file" |
-            grep -oE -- "--(etcd-servers|etcd-servers-overrides|advertise-address|bind-address|secure-port)=[^\"' ]*" | sed 's/^--//; s/=/ /'
+            grep -oE -- "--(etcd-servers|etcd-servers-overrides|etcd-prefix|advertise-address|bind-address|secure-port)=[^\"' ]*" | sed 's/^--//; s/=/ /'
     done
 }
 
@@ -88,6 +91,11 @@ start() {
         if [ -e "$manifests/${file##*/}" ]; then keep_old "$file"; else mv "$file" "$manifests/"; fi
     done
     rmdir "$stopped"
+}
+
+# A recovery that has stopped the API server in the meantime starts all pods itself.
+start_controllers() {
+    if [ -d "$stopped" ] && [ -z "$(files kube-apiserver "$stopped")" ]; then start keep-kubelet; fi
 }
 
 restart() {
@@ -125,6 +133,12 @@ show) show ;;
 stop) stop ;;
 start) start "$2" ;;
 restart) restart "$2" ;;
+stop-controllers)
+    programs=kube-controller-manager
+    stop
+    ;;
+start-controllers) start_controllers ;;
+restart-kubelet) restart_kubelet "$2" ;;
 ready) ready "$2" ;;
 status) status "$2" ;;
 esac

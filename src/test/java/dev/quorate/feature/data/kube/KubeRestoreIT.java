@@ -28,6 +28,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code kube restore} on values that a real API server wrote, which are deleted as Kubernetes does it. etcdctl is the judge. */
 class KubeRestoreIT {
@@ -193,7 +195,7 @@ class KubeRestoreIT {
     }
 
     @Test
-    void writesOwnersBeforeWhatTheyOwnInANamespaceOfSeveralTransactions() {
+    void writesOwnersBeforeWhatTheyOwnAndTheNamespaceLast() {
         String owned = ",\"ownerReferences\":[{\"uid\":\"owner\",\"kind\":\"StatefulSet\",\"name\":\"owner\"}]";
         put("statefulsets/shop/owner", object("StatefulSet", "owner", ""));
         IntStream.range(0, 120).forEach(i -> put("configmaps/shop/c" + i, object("ConfigMap", "c" + i, owned)));
@@ -201,11 +203,11 @@ class KubeRestoreIT {
 
         program().runCommand("kube restore -n shop --yes");
 
-        assertThat(List.of("namespaces/shop", "statefulsets/shop/owner", "configmaps/shop/c0", "configmaps/shop/c99"))
+        assertThat(List.of("statefulsets/shop/owner", "configmaps/shop/c99", "configmaps/shop/c0", "namespaces/shop"))
                 .map(path -> get(path).modRevision())
                 .isSorted();
-        assertThat(get("configmaps/shop/c99").modRevision())
-                .isGreaterThan(get("namespaces/shop").modRevision());
+        assertThat(revisions("/registry/")).doesNotHaveDuplicates();
+
         delete("statefulsets/shop/owner");
         delete("configmaps/shop/c1");
         assertThat(program()
@@ -292,6 +294,52 @@ class KubeRestoreIT {
     }
 
     @Test
+    void otherCommandsGiveEachObjectItsOwnRevisionBelowAnyPrefix() {
+        KubeSamples.all()
+                .forEach(sample -> client.keys()
+                        .put(PutRequest.of(Bytes.of("/other" + sample.key().text()), sample.value())));
+        int count = revisions("/other/").size();
+        Path file = home.resolve("keys.json");
+        program().commandSucceeds("kv export /other/ " + file);
+        program().commandSucceeds("del /other/ --prefix --yes");
+
+        for (String line : List.of("kv revert --last", "kv revert --last", "kv import " + file)) {
+            long before = put("mark", "");
+            program().commandSucceeds(line + " --yes");
+            assertThat(put("mark", "") - before - 1).as(line).isEqualTo(count);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', '', '', does not show the version",
+        "v1.34.3, '', '', temporary Lease",
+        "v1.99.0, v1.34.3, '', not checked for Kubernetes 1.99",
+        "'', v1.34.3, v1.33.0, temporary Lease",
+        "'', v1.9.0, '', not checked for Kubernetes 1.9",
+        "'', v1.34.3, v1.99.0, restart every",
+        "'', '', v1.31.2+k3s1, temporary Lease"
+    })
+    void usesTheLeaseOnlyOnVersionsThatWereChecked(String pod, String kubeadm, String kubelet, String notice) {
+        String with = "{\"apiVersion\":\"v1\",\"kind\":\"Any\",";
+        put("namespaces/kube-system", object("Namespace", "system", ""));
+        put("leases/kube-system/kube-scheduler", object("Lease", "lease", ""));
+        put(
+                "pods/kube-system/kube-controller-manager-a",
+                with + "\"spec\":{\"containers\":[{\"image\":\"r:5000/kube-controller-manager:" + pod + "\"}]}}");
+        put(
+                "configmaps/kube-system/kubeadm-config",
+                with + "\"data\":{\"ClusterConfiguration\":\"kubernetesVersion: " + kubeadm + "\"}}");
+        put("minions/node1", with + "\"status\":{\"nodeInfo\":{\"kubeletVersion\":\"" + kubelet + "\"}}}");
+        long before = delete("pods/shop/web") - 1;
+
+        assertThat(program()
+                        .runCommand("kube restore -n shop --dry-run --rev " + before)
+                        .errorText())
+                .contains(notice);
+    }
+
+    @Test
     void refusesWhatItCannotRestore() {
         program().runCommand("put /registry/events/shop/pulled x --ttl 600");
         long before = put("configmaps/shop/a", object("ConfigMap", "a", ""));
@@ -354,6 +402,12 @@ class KubeRestoreIT {
                 .range(RangeRequest.of(KeyRange.single(Bytes.of("/registry/" + path))))
                 .keyValues()
                 .getFirst();
+    }
+
+    private static List<Long> revisions(String prefix) {
+        return client.keys().range(RangeRequest.of(KeyRange.prefix(Bytes.of(prefix)))).keyValues().stream()
+                .map(KeyValue::modRevision)
+                .toList();
     }
 
     private String stored(String prefix) {

@@ -14,29 +14,34 @@ class OwnerGraphTest {
     @Test
     void anObjectFollowsAllItsOwners() {
         assertThat(order(map("a", "ConfigMap/b", "ConfigMap/z"), map("b"), map("c", "ConfigMap/a"), map("z")))
-                .containsExactly("b", "z a c");
+                .containsExactly("b", "z", "a", "c");
     }
 
     @Test
     void encryptedObjectsFollowPossibleOwnersAndPrecedeTheirDependents() {
         assertThat(order(map("a", "Secret/old"), secret("new", 9), secret("old", 5), map("z")))
-                .containsExactly("z", "old a", "new");
+                .containsExactly("z", "old", "a", "new");
     }
 
     @Test
-    void aCycleIsWrittenTogetherAndAMissingOwnerOmitsNothing() {
+    void aCycleIsWrittenLastAndAMissingOwnerOmitsNothing() {
         assertThat(order(map("a", "ConfigMap/b"), map("b", "ConfigMap/a"), map("c", "ConfigMap/gone")))
-                .containsExactly("c", "a b");
+                .containsExactly("c", "a", "b");
+    }
+
+    @Test
+    void aMissingNamespaceIsFollowedOnlyByWhatItOwns() {
+        StoredObject namespace = stored("namespaces/shop", "k8s:enc:aescbc:v1:key1:x", 1);
+        var graph = new OwnerGraph(List.of(namespace, map("a", "ConfigMap/b"), map("b", "Namespace/shop"), map("c")));
+
+        assertThat(graph.withNamespaceLast())
+                .map(object -> object.name().name())
+                .containsExactly("c", "shop", "b", "a");
     }
 
     private static List<String> order(StoredObject... objects) {
         return new OwnerGraph(List.of(objects))
-                .inOrder().stream()
-                        .filter(group -> !group.isEmpty())
-                        .map(group -> group.stream()
-                                .map(object -> object.name().name())
-                                .collect(Collectors.joining(" ")))
-                        .toList();
+                .inOrder().stream().map(object -> object.name().name()).toList();
     }
 
     private static StoredObject map(String name, String... owners) {

@@ -70,7 +70,7 @@ class MirrorIT {
     }
 
     @Test
-    void appliesTheChangesOfARevisionTogether() throws Exception {
+    void appliesTheChangesOfARevisionTogetherButCopiesKubernetesObjectsSingly() throws Exception {
         start(1, 1);
         try (Running mirror = new Running()) {
             mirror.awaitCopy();
@@ -84,6 +84,16 @@ class MirrorIT {
 
         assertThat(answer).containsOnlyOnce("\"revision\":2").contains("\"mod_revision\":2");
         assertThat(answer).doesNotContain("\"mod_revision\":3");
+
+        put("/k/a", "k8s:enc:a");
+        put("/k/b", "k8s:enc:b");
+        try (Running mirror = new Running("--prefix", "/k/")) {
+            mirror.awaitCopy();
+            mirror.stop();
+        }
+
+        assertThat(at(destination).run("get", "/k/", "--prefix", "-w", "json").output())
+                .contains("\"mod_revision\":3", "\"mod_revision\":4");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.hosts.AdoptedNodes;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
@@ -84,9 +86,47 @@ class KubernetesRepairsE2E {
                 .until(() -> nodes.kubectl("get pods -n shop -o name").lines().count() == 3);
     }
 
-    @RepeatedTest(10)
+    @RepeatedTest(5)
     void chainsOfOwnersStayAfterARestore(RepetitionInfo round) {
         new OwnerChains(cluster, "chains-" + round.getCurrentRepetition()).assertKeptAfterRestore();
+    }
+
+    @RepeatedTest(5)
+    void chainsOfOwnersStayAfterARestoreWithoutTheHosts(RepetitionInfo round, @TempDir Path empty) {
+        new OwnerChains(cluster, "remote-" + round.getCurrentRepetition()).assertKeptAfterRestoreFrom(empty);
+    }
+
+    @Test
+    void theControllerManagerRunsAgainAfterAnInterruptedRestore(@TempDir Path empty) throws Exception {
+        nodes.kubectl("create configmap paused");
+        nodes.kubectl("delete configmap paused");
+        String[] restore = {"kube", "restore", "cm/paused", "--yes"};
+
+        endWhenStopped("kube-controller-manager", Process::destroy, restore);
+        assertControllerManagerRuns();
+
+        nodes.kubectl("delete configmap paused --ignore-not-found");
+        endWhenStopped("kube-controller-manager", Process::destroyForcibly, restore);
+        assertThat(console.run(String.join(" ", restore)).text()).contains("an earlier restore has left");
+        assertControllerManagerRuns();
+
+        nodes.kubectl("delete configmap paused");
+        endWhenStopped("kube-controller-manager", Process::destroyForcibly, restore);
+        var colleague = new HostedCluster(empty, nodes.hosts(), KubernetesNodes.NAMES.size());
+        colleague.allowSsh();
+        assertThat(colleague
+                        .console()
+                        .fails("recover", "--hosts", console.address(1))
+                        .text())
+                .contains("has stopped kube-controller-manager");
+        colleague.run("recover --repair --yes --hosts " + console.address(1));
+        assertControllerManagerRuns();
+    }
+
+    private static void assertControllerManagerRuns() {
+        assertThat(nodes.file("etcd1", ApiServers.STOPPED.toString())).doesNotExist();
+        KubernetesNodes.await("the controller manager")
+                .until(() -> !nodes.pid("etcd1", "kube-controller-manager").isEmpty());
     }
 
     private static void createShop() throws IOException {
@@ -117,7 +157,13 @@ class KubernetesRepairsE2E {
         console.run("snapshot save " + home.resolve("kept.db"));
         nodes.kubectl("create namespace lost");
 
-        killWhenStopped("recover", "restore", home.resolve("kept.db").toString(), "--yes");
+        endWhenStopped(
+                "kube-apiserver",
+                Process::destroyForcibly,
+                "recover",
+                "restore",
+                home.resolve("kept.db").toString(),
+                "--yes");
         String diagnosis = cluster.diagnosis();
         assertThat(diagnosis).containsPattern("etcd1(, etcd\\d)*: a recovery has stopped its API server");
         // While no data is replaced, the first advice is the one that loses nothing, and the restore is the
@@ -146,8 +192,8 @@ class KubernetesRepairsE2E {
         cluster.assertRepaired("orphan");
     }
 
-    private static void killWhenStopped(String... line) throws Exception {
-        Path stopped = nodes.file("etcd1", "/etc/kubernetes/quorate-stopped/kube-apiserver.yaml");
+    private static void endWhenStopped(String program, Consumer<Process> end, String... line) throws Exception {
+        Path stopped = nodes.file("etcd1", "/etc/kubernetes/quorate-stopped/" + program + ".yaml");
         Process running = new BuiltProgram(home).start(home.resolve("out"), home.resolve("error"), line);
         try {
             new LoggedProcess(running, home.resolve("error"))
@@ -155,7 +201,8 @@ class KubernetesRepairsE2E {
                     .atMost(Duration.ofMinutes(4))
                     .until(() -> Files.exists(stopped));
         } finally {
-            running.destroyForcibly().waitFor();
+            end.accept(running);
+            running.waitFor();
         }
     }
 }

@@ -1,0 +1,44 @@
+package dev.quorate.feature.data.kube;
+
+import java.util.Optional;
+
+/** A way to keep the {@link GarbageCollector} from deleting restored objects. */
+sealed interface CollectorReset {
+
+    /** The best that is possible. */
+    static CollectorReset choose(Optional<ControllerPause> pause, GarbageCollector collector) {
+        if (pause.isPresent() && pause.get().isPossible(new ControllerRecords(collector.now()))) {
+            return new ByPause(pause.get());
+        }
+        return collector.obstacle().<CollectorReset>map(ByOperator::new).orElseGet(ByLease::new);
+    }
+
+    /** What the operator must know before the confirmation. */
+    default Optional<String> notice() {
+        return switch (this) {
+            case WithoutKubernetes _ -> Optional.empty();
+            case ByPause(ControllerPause pause) ->
+                Optional.of(
+                        "kube-controller-manager will be stopped on %s while the objects are written; running pods are not affected"
+                                .formatted(String.join(", ", pause.managers().names())));
+            case ByLease _ ->
+                Optional.of("Quorate will first create a temporary Lease in kube-system, so that the garbage"
+                        + " collector of Kubernetes forgets which owners were deleted");
+            case ByOperator(String reason) ->
+                Optional.of(
+                        "warning: restart every kube-controller-manager before you continue. Its garbage collector remembers"
+                                + " deleted owners, and can delete restored objects again. Quorate cannot prevent that, because "
+                                + reason);
+        };
+    }
+
+    /** No API server has used these keys. */
+    record WithoutKubernetes() implements CollectorReset {}
+
+    record ByPause(ControllerPause pause) implements CollectorReset {}
+
+    record ByLease() implements CollectorReset {}
+
+    /** @param reason why the Lease cannot be used */
+    record ByOperator(String reason) implements CollectorReset {}
+}
