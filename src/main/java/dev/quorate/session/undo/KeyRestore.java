@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.base.failure.Excerpt;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
@@ -32,13 +33,13 @@ import java.util.stream.Collectors;
  *
  * @param toContinue what the operator does if only some keys were written, as an imperative
  */
-public record KeyRestore(Connections connections, UndoJournal journal, String toContinue) {
+public record KeyRestore(Connections connections, UndoJournal journal, Hint toContinue) {
 
     /** Maximum number of keys or leases that a message names. */
     private static final int NAMED = 5;
 
     public KeyRestore(Connections connections, UndoJournal journal) {
-        this(connections, journal, "run the command again");
+        this(connections, journal, Hint.AGAIN);
     }
 
     /**
@@ -146,7 +147,7 @@ public record KeyRestore(Connections connections, UndoJournal journal, String to
         } catch (FailureException e) {
             if (writes.written() > 0) {
                 invocation.note(writes.written()
-                        + " keys were changed before the failure; " + toContinue + " to continue, or run kv"
+                        + " keys were changed before the failure; " + toContinue.text() + " to continue, or run kv"
                         + " revert --last to undo the changes");
             }
             throw e;

@@ -8,6 +8,7 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.backup.history.ClusterPast;
 import dev.quorate.backup.history.PastKeys;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.PointInTime;
@@ -220,6 +221,6 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
                 .orElseGet(() -> WriteSpan.of(writes).stream()
                         .map(span -> span.undone(keys))
                         .toList());
-        new KeyRestore(connections, journal, toContinue).run(invocation, changes);
+        new KeyRestore(connections, journal, Hint.fix(toContinue)).run(invocation, changes);
     }
 }
