@@ -27,7 +27,7 @@ class RunMavenTest {
 
     @BeforeEach
     void prepare() throws IOException {
-        machine = ImitatedMachine.with(home, "bash cat dirname ls mktemp rm sed");
+        machine = ImitatedMachine.with(home, "bash cat cut dirname ls mkdir mktemp rm sed sha512sum");
         machine.write("maven/conf/settings.xml", "<settings xmlns='urn:maven'>" + MIRRORS + "</settings>");
         machine.script("bin/mvn", """
                 if [ "$2" = --version ]; then echo "Maven home: $HOME/maven"; exit; fi
@@ -74,6 +74,17 @@ class RunMavenTest {
                 Map.of("root", "."), "/bin/sh", "-c", ". \"$0\"; need_maven jdk; echo \"$PATH\"", LIBRARY + "/java.sh");
 
         assertThat(result.output()).startsWith(replaced ? "/fetched:" : home.toString());
+    }
+
+    @Test
+    void refusesADownloadWithAnotherChecksum() throws Exception {
+        machine.script("bin/curl", "until [ \"$1\" = -o ]; do shift; done; echo other >\"$2\"");
+
+        Result result = machine.run(Map.of(), LIBRARY + "/fetch-maven");
+
+        assertThat(result.status()).isNotZero();
+        assertThat(result.error()).contains("-bin.tar.gz does not have the expected checksum");
+        assertThat(home.resolve(".cache/quorate/maven")).isEmptyDirectory();
     }
 
     private Result run(Map<String, String> variables) throws Exception {
