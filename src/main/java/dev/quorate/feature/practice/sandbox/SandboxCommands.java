@@ -1,6 +1,7 @@
 package dev.quorate.feature.practice.sandbox;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.environment.OperatingSystem;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.EtcdVersionFlag;
 import dev.quorate.change.runner.OperationRunner;
@@ -100,6 +101,7 @@ public record SandboxCommands(
     }
 
     private void up(Invocation invocation) throws Exception {
+        OperatingSystem.requireLinux("the sandbox");
         SandboxRequest request = new SandboxRequest(invocation.get(MEMBERS), invocation.get(ETCD_VERSION));
         Checks.of(new MemberCountCheck()).pass(request, invocation::note);
         sandbox.get().provideEtcd(request, !invocation.dryRun(), invocation::note);
