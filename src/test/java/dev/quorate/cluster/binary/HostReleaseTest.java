@@ -90,7 +90,8 @@ class HostReleaseTest {
 
     @Test
     void neverUnpacksAnArchiveWithAnotherChecksum() throws Exception {
-        Files.writeString(mirror.publish("3.5.30", "linux-amd64"), "other");
+        Path archive = mirror.publish("3.5.30", "linux-amd64");
+        Files.writeString(archive.resolveSibling("SHA256SUMS"), "0".repeat(64) + "  " + archive.getFileName() + "\n");
 
         assertThatThrownBy(() -> release().provide("etcd", host)).hasMessageContaining("does not match");
         assertThat(cache.resolve("etcd")).isEmptyDirectory();
