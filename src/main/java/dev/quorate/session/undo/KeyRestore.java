@@ -1,5 +1,6 @@
 package dev.quorate.session.undo;
 
+import dev.quorate.model.application.PatroniSystemId;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.KeyValue;
@@ -83,6 +84,7 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
             return;
         }
         show.accept(preview);
+        preview.warnings.forEach(warning -> invocation.note("warning: " + warning));
         if (preview.addsKubernetesObjects()) {
             invocation.note(
                     "warning: Kubernetes can delete objects again if their owners were deleted too; kube restore prevents that");
@@ -210,6 +212,7 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
 
         private final List<KeyChange> first = new ArrayList<>();
         private final Set<Long> leases = new TreeSet<>();
+        private final List<String> warnings = new ArrayList<>();
         private Optional<KeyChange> largest = Optional.empty();
         private long written;
         private long deleted;
@@ -231,6 +234,9 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
                 addedObjects++;
             }
             change.after().map(KeyValue::lease).filter(lease -> lease != 0).ifPresent(leases::add);
+            if (change.before().isPresent() && change.after().isPresent()) {
+                PatroniSystemId.warning(change.before().get(), change.after().get()).ifPresent(warnings::add);
+            }
         }
 
         Optional<KeyChange> largest() {

@@ -41,7 +41,7 @@ class PatroniVersionIT {
                 cluster up lab --yes; user add root:secret
                 put /a/b/initialize 7000000001; put /a/b/config '{}'; put /a/b/members/pg1 '{"version":"4.0.7"}'
                 """);
-        assertThat(run(UPGRADE)).as("without authentication").doesNotContain("Patroni");
+        assertThat(run(UPGRADE)).as("without authentication").contains("--approve").doesNotContain("Patroni (");
 
         assertThat(run("auth enable")).contains(OLD);
         assertThat(run(UPGRADE)).contains(OLD);
@@ -57,7 +57,7 @@ class PatroniVersionIT {
         assertThat(run(UPGRADE)).contains("The version of Patroni (/a/b/) is unknown");
         assertThat(run("doctor --no-hosts --period 1s")).contains("do not show its version");
         run("put /a/b/members/pg1 '{\"version\":\"4.0.8\"}'");
-        assertThat(run(UPGRADE)).doesNotContain("Patroni");
+        assertThat(run(UPGRADE)).contains("--approve").doesNotContain("Patroni (");
     }
 
     private String run(String command) {
