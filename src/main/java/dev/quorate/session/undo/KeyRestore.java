@@ -1,6 +1,5 @@
 package dev.quorate.session.undo;
 
-import dev.quorate.model.application.PatroniSystemId;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.KeyValue;
@@ -17,6 +16,7 @@ import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
+import dev.quorate.model.application.PatroniSystemId;
 import dev.quorate.session.Connections;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -235,7 +235,8 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
             }
             change.after().map(KeyValue::lease).filter(lease -> lease != 0).ifPresent(leases::add);
             if (change.before().isPresent() && change.after().isPresent()) {
-                PatroniSystemId.warning(change.before().get(), change.after().get()).ifPresent(warnings::add);
+                PatroniSystemId.warning(change.before().get(), change.after().get())
+                        .ifPresent(warnings::add);
             }
         }
 

@@ -41,7 +41,10 @@ class PatroniVersionIT {
                 cluster up lab --yes; user add root:secret
                 put /a/b/initialize 7000000001; put /a/b/config '{}'; put /a/b/members/pg1 '{"version":"4.0.7"}'
                 """);
-        assertThat(run(UPGRADE)).as("without authentication").contains("--approve").doesNotContain("Patroni (");
+        assertThat(run(UPGRADE))
+                .as("without authentication")
+                .contains("--approve")
+                .doesNotContain("Patroni (");
 
         assertThat(run("auth enable")).contains(OLD);
         assertThat(run(UPGRADE)).contains(OLD);
