@@ -40,7 +40,8 @@ class FreshMachineE2E {
                 .containsPattern("No JDK 25 found: unpacking openjdk-25\\S+ openjdk-25\\S+ \\(\\d+ MB\\) into ")
                 .containsPattern("No Maven 3.8 or newer found: unpacking Maven \\S+ \\(\\d+ MB\\) into ")
                 .containsPattern("No etcd found: unpacked etcd 3\\.")
-                .contains("sandbox up: done");
+                .contains("sandbox up: done")
+                .doesNotContain("No runtime could be made");
     }
 
     private Result runOn(String release, String... command) throws Exception {
