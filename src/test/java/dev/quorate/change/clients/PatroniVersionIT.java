@@ -39,8 +39,10 @@ class PatroniVersionIT {
                         TestPorts.network()));
         program().scriptSucceeds("""
                 cluster up lab --yes; user add root:secret
-                put /a/b/initialize 7000000001; put /a/b/config '{}'; put /a/b/members/pg1 '{"version":"4.0.7"}'
+                put /a/b/initialize 7000000001; put /a/b/config '{}'
                 """);
+        String lease = program().commandSucceeds("lease grant 600").output().split(" ", -1)[1];
+        run("put /a/b/members/pg1 '{\"version\":\"4.0.7\"}' --lease " + lease);
         assertThat(run(UPGRADE))
                 .as("without authentication")
                 .contains("--approve")
