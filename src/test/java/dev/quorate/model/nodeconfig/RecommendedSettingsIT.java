@@ -45,6 +45,8 @@ class RecommendedSettingsIT {
             Map.entry("max-txn-ops", "1024"),
             Map.entry("max-concurrent-streams", "10000"),
             Map.entry("host-whitelist", ADDRESS),
+            Map.entry(
+                    "cipher-suites", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"),
             Map.entry("tls-min-version", "TLS1.2"),
             Map.entry("tls-max-version", "TLS1.3"),
             Map.entry("log-outputs", "stderr"));
@@ -101,7 +103,11 @@ class RecommendedSettingsIT {
         return "jwt,pub-key=%s,priv-key=%s,sign-method=RS256".formatted(signer.certificate(), signer.key());
     }
 
+    /** etcd refuses cipher suites if only TLS 1.3 is allowed, so they never share a start with a TLS version. */
     private static String family(Setting setting) {
+        if (setting.equals(Setting.CIPHER_SUITES)) {
+            return family(Setting.TLS_MIN_VERSION);
+        }
         return setting.flag().replaceFirst("^enable-", "").replaceFirst("-.*", "");
     }
 
