@@ -5,8 +5,10 @@ import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.UnitCredentials;
+import dev.quorate.cluster.start.CertificatesInUse;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -111,6 +113,7 @@ public record CheckCertificates(NodeLayout layout, Clock clock, List<NodeLayout>
         Set<String> faults = new LinkedHashSet<>();
         if (spec.tls().peers().needsCertificate() && spec.members().size() > 1) {
             faults.addAll(missingName(files.peer(layout.member()), Setting.INITIAL_ADVERTISE_PEER_URLS));
+ new CertificatesInUse(layout).notAllowedBy(peers).map(HostFact::what).ifPresent(faults::add);
         }
         if (spec.tls().clients().needsCertificate() && newAddress) {
             faults.addAll(missingName(files.server(layout.member()), Setting.ADVERTISE_CLIENT_URLS));

@@ -6,6 +6,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.step.member.AddMember;
 import dev.quorate.change.step.member.JoinedData;
+import dev.quorate.change.step.member.PeerHash;
 import dev.quorate.change.step.member.PromoteMember;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.cluster.membership.JoiningMember;
@@ -17,8 +18,10 @@ import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.TlsMode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -53,17 +56,19 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
                                 new JoinedData(
                                         layout.name(),
                                         context.settings(List.of(layout)).endpoints(),
-                                        peersTrustClients())))));
+                                        peerHash())))));
     }
 
-    /** Of an adopted cluster, that is not known. */
-    private boolean peersTrustClients() {
-        ClusterSpec spec = context.spec();
-        return !layout.adopted()
-                && ClusterAuthority.of(spec).size() == 1
-                && spec.tls().clients() == spec.tls().peers()
-                && layout.node().settings().values().keySet().stream()
-                        .noneMatch(setting -> setting.flag().startsWith("peer-cert-allowed-"));
+    /** Of an adopted cluster, it is not known whom the peer port accepts. */
+ private Optional<PeerHash> peerHash() {
+ if (layout.adopted()) {
+ return Optional.empty();
+ }
+ ClusterSpec spec = context.spec();
+ if (ClusterAuthority.of(spec).size() == 1 && spec.tls().clients() == spec.tls().peers() && !AllowedPeers.of(layout.node().settings()).restricts()) {
+ return Optional.of(PeerHash.FROM_HERE);
+ }
+ return spec.tls().peers() == TlsMode.MUTUAL ? Optional.of(PeerHash.onHost(layout.node())) : Optional.empty();
     }
 
     /** See {@link HostInstallation#riskyEdits}. */

@@ -48,6 +48,10 @@ public final class Setting implements Comparable<Setting> {
     public static final Setting PEER_KEY_FILE = known("peer-key-file");
     public static final Setting PEER_CLIENT_CERT_AUTH = known("peer-client-cert-auth");
     public static final Setting PEER_TRUSTED_CA_FILE = known("peer-trusted-ca-file");
+    public static final Setting PEER_CERT_ALLOWED_CN = known("peer-cert-allowed-cn");
+    public static final Setting PEER_CERT_ALLOWED_HOSTNAME = known("peer-cert-allowed-hostname");
+    public static final Setting CLIENT_CRL_FILE = known("client-crl-file");
+    public static final Setting PEER_CRL_FILE = known("peer-crl-file");
     public static final Setting AUTO_TLS = known("auto-tls");
     public static final Setting PEER_AUTO_TLS = known("peer-auto-tls");
     public static final Setting FORCE_NEW_CLUSTER = known("force-new-cluster");

@@ -225,7 +225,17 @@ public record ClusterCertificates(ClusterSpec spec) {
         return pair(plan().requests(), member, PEER, PortSettings.PEERS);
     }
 
-    /** The certificate of the client called {@code name} on the host of {@code member}. */
+    /** What is issued for {@link #peer}. */
+ public CertificateRequest peerRequest(NodeSpec member) {
+ return request(plan().requests(), member, PEER);
+ }
+
+ private CertificateRequest request(List<CertificateRequest> requests, NodeSpec member, Set<CertificateProfile> profiles) {
+ return requests.stream().filter(request -> profiles.contains(request.profile()) && belongsTo(request, member)).findFirst()
+ .orElseThrow(() -> new IllegalStateException("no certificate for " + member.name()));
+ }
+
+ /** The certificate of the client called {@code name} on the host of {@code member}. */
     public Pair client(NodeSpec member, String name) {
         return plan().requests().stream()
                 .filter(request -> request.profile() == CertificateProfile.CLIENT)
@@ -237,11 +247,7 @@ public record ClusterCertificates(ClusterSpec spec) {
 
     private Pair pair(
             List<CertificateRequest> requests, NodeSpec member, Set<CertificateProfile> profiles, PortSettings port) {
-        Pair standard = requests.stream()
-                .filter(request -> profiles.contains(request.profile()) && belongsTo(request, member))
-                .map(request -> target(request, member))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("no certificate for " + member.name()));
+        Pair standard = target(request(requests, member, profiles), member);
         MemberOverrides own = member.overrides();
         return new Pair(
                 own.path(port.certificate()).orElse(standard.certificate()),

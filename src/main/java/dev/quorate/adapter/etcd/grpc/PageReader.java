@@ -4,7 +4,6 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.GatewayAnswer;
 import dev.quorate.adapter.etcd.HashKv;
 import dev.quorate.adapter.etcd.PagePorts;
-import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Interruption;
@@ -30,8 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +51,6 @@ final class PageReader implements AutoCloseable {
     private static final String READ_HEALTH = "{\"key\":\"aGVhbHRo\",\"count_only\":true,\"serializable\":true}";
 
     /** etcd omits a field that is 0. */
-    private static final Pattern PEER_HASH =
-            Pattern.compile("\"hash\":(\\d{1,10})(?:,\"compact_revision\":(-?\\d{1,18}))?[,}]");
 
     private record Page(int status, String text) {}
 
@@ -145,13 +140,7 @@ final class PageReader implements AutoCloseable {
                 .version(HttpClient.Version.HTTP_1_1)
                 .method("GET", request);
         Page answer = send(peerUrl, page, builder, toHash);
-        Matcher hash = PEER_HASH.matcher(answer.text());
-        if (answer.status() != 200 || !hash.find()) {
-            return Optional.empty();
-        }
-        long compacted = hash.group(2) == null ? 0 : Long.parseLong(hash.group(2));
-        var header = new ResponseHeader(0, 0, revision, 0);
-        return Optional.of(new HashKv(header, (int) Long.parseLong(hash.group(1)), compacted, revision));
+        return answer.status() == 200 ? HashKv.ofPeerPage(answer.text(), revision) : Optional.empty();
     }
 
     private Page send(Endpoint endpoint, URI page, HttpRequest.Builder builder) {

@@ -33,19 +33,19 @@ public final class JoinedData {
     private final String name;
     private final List<Endpoint> endpoints;
     private Optional<EndpointStatus> source = Optional.empty();
-    private final boolean trustsClients;
+    private final Optional<PeerHash> overTls;
     private boolean seenBehind;
     private boolean hashRequested;
     private boolean sameHash;
 
     /** @param endpoints of the member; empty to use those that it advertises */
     public JoinedData(String name, List<Endpoint> endpoints) {
-        this(name, endpoints, false);
+        this(name, endpoints, Optional.empty());
     }
 
-    /** @param trustsClients whether its peer port accepts the certificate of this machine; a refusal would be an error in its log */
-    public JoinedData(String name, List<Endpoint> endpoints, boolean trustsClients) {
-        this.trustsClients = trustsClients;
+    /** @param overTls how to ask its peer port if that uses TLS; empty if it cannot be asked */
+ public JoinedData(String name, List<Endpoint> endpoints, Optional<PeerHash> overTls) {
+ this.overTls = overTls;
         this.name = name;
         this.endpoints = endpoints;
     }
@@ -91,7 +91,7 @@ public final class JoinedData {
      */
     public void requireSameHash(EtcdClient client, Member learner) throws InterruptedException {
         Optional<Endpoint> peerUrl = learner.peerUrls().stream()
-                .filter(url -> url.startsWith("http://") || (trustsClients && url.startsWith("https://")))
+                .filter(url -> url.startsWith("http://") || (overTls.isPresent() && url.startsWith("https://")))
                 .map(Endpoint::new)
                 .findFirst();
         Optional<EndpointStatus> own = hashRequested || peerUrl.isEmpty()
@@ -103,7 +103,8 @@ public final class JoinedData {
         hashRequested = true;
         long revision = own.get().header().revision();
         Duration timeout = TO_HASH.plus(DataTime.of(own.get().dbSize()));
-        Optional<HashKv> hash = client.peerHash(peerUrl.get(), revision, timeout);
+        PeerHash port = peerUrl.get().secure() ? overTls.orElseThrow() : PeerHash.FROM_HERE;
+Optional<HashKv> hash = port.ask(client, peerUrl.get(), revision, timeout);
         if (hash.isEmpty()) {
             return;
         }

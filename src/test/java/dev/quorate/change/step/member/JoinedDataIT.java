@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.Tools;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.IndependentClient;
 import java.nio.file.Files;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +33,7 @@ class JoinedDataIT {
 
     @Test
     void aLearnerThatLacksWritesGetsNoVote(@TempDir Path directory) throws Exception {
-        diverge(directory, 0);
+        diverge(LocalCluster.of(directory, 1), directory, 0);
 
         assertThatThrownBy(cluster::up).hasStackTraceContaining("etcd2 has applied the raft log, but has revision");
 
@@ -39,16 +42,26 @@ class JoinedDataIT {
 
     @Test
     void otherValuesFailTheJoinEvenIfItIsRepeated(@TempDir Path directory) throws Exception {
-        diverge(directory, 1);
+        diverge(LocalCluster.of(directory, 1), directory, 1);
 
         assertThatThrownBy(cluster::up).hasStackTraceContaining("etcd2 has other data than the voting members");
         assertThatThrownBy(cluster::up).hasStackTraceContaining("etcd2 has other data than the voting members");
         assertThat(cluster.state().votes().voters()).isEqualTo(1);
     }
 
-    /** The log gets {@code writes} other writes than the one in the database. The cluster file gets a second member. */
-    private void diverge(Path directory, int writes) throws Exception {
-        cluster = LocalCluster.of(directory, 1);
+    @Test
+@Tag("long")
+void otherValuesGetNoVoteIfThePeerPortAcceptsOnlyMembers(@TempDir Path directory) throws Exception {
+Tools.require("curl");
+diverge(LocalCluster.of(directory, 1).changed(AllowedPeers::onlyMembers), directory, 1);
+
+assertThatThrownBy(cluster::up).hasStackTraceContaining("etcd2 has other data than the voting members");
+
+assertThat(cluster.state().votes().voters()).isEqualTo(1);
+}
+
+/** The log gets {@code writes} other writes than the one in the database. The cluster file gets a second member. */
+    private void diverge(LocalCluster ofOne, Path directory, int writes) throws Exception { cluster = ofOne;
         cluster.up();
         Node node = cluster.layout("etcd1").node();
         Path first = directory.resolve("first");

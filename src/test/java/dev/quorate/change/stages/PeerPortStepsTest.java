@@ -1,0 +1,79 @@
+package dev.quorate.change.stages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adoption.CheckCertificates;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.start.CertificatesInUse;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.pki.StoreRevocations;
+import dev.quorate.testing.CertifiedMembers;
+import dev.quorate.testing.FakeHost;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a peer port is told to refuse must never lock out a member. */
+class PeerPortStepsTest {
+
+private static final String RULE = "configuration: {options: {peer-cert-allowed-hostname: localhost}}";
+private static final String NO_NAME = "certificates: {loopback-names: [127.0.0.1]}";
+private static final Path LIST = Path.of("/etc/etcd/ca.crl");
+
+private PkiStore pki;
+
+@BeforeEach
+void open(@TempDir Path directory) {
+pki = PkiStore.at(directory, Clock.systemUTC());
+}
+
+@Test
+void aRequiredNameMustBeInTheCertificateThatTheMemberWillHave() throws Exception {
+assertThat(change(NO_NAME, RULE, true)).isEqualTo(StepState.done());
+assertThat(change(NO_NAME, RULE, false)).isInstanceOf(StepState.Blocked.class);
+assertThat(change(RULE, RULE + ", " + NO_NAME, true)).isInstanceOf(StepState.Blocked.class);
+}
+
+@Test
+void theNameStaysUntilNoMemberRequiresIt() throws Exception {
+assertThat(change(RULE, NO_NAME, true)).isInstanceOf(StepState.Blocked.class);
+assertThat(change(RULE, "token: prod", true)).isEqualTo(StepState.done());
+}
+
+@Test
+void anInstalledCertificateWithoutTheNameIsAFault() throws Exception {
+List<NodeLayout> members = CertifiedMembers.of(pki, RULE + ", " + NO_NAME);
+
+assertThat(new CheckCertificates(members.getFirst(), Clock.systemUTC(), members, false).inspect()).asString().contains("peer.crt lacks the name localhost");
+assertThat(new CertificatesInUse(members.getFirst()).obstacles(members)).hasSize(1);
+}
+
+@Test
+void aMissingListComesFromAnotherMemberRatherThanFromThisMachine() throws Exception {
+List<NodeLayout> members = CertifiedMembers.of(pki, "configuration: {form: flags, options: {peer-crl-file: %s}}".formatted(LIST));
+var step = new CopyRevocationList(members.getFirst(), Setting.PEER_CRL_FILE, List.of(members.getLast()), pki);
+assertThat(step.inspect()).isInstanceOf(StepState.Blocked.class);
+Files.writeString(pki.directory().resolve(StoreRevocations.LIST), "older");
+assertThat(step.inspect()).isInstanceOf(StepState.Needed.class);
+((FakeHost) members.getLast().host()).withFile(LIST, "newer", FileAccess.PUBLIC);
+
+step.apply();
+
+assertThat(members.getFirst().host().files().presentText(LIST)).contains("newer");
+assertThat(step.inspect()).isEqualTo(StepState.done());
+}
+
+private StepState change(String before, String after, boolean issued) throws Exception {
+List<NodeLayout> members = CertifiedMembers.of(pki, before).stream()
+.map(old -> new NodeLayout(CertifiedMembers.spec(after), old.member(), old.host(), old.state(), true).after(Optional.of(old.node()))).toList();
+return new CheckPeerName(members.getFirst(), List.of(members.getLast()), issued).inspect();
+}
+}
