@@ -99,8 +99,7 @@ public record StoreRequests(PkiStore store) {
      * {@code terms} has none; anything else it asks for is ignored.
      */
     public IssuedCertificate sign(CertificateAuthority authority, SigningRequest request, CertificateRequest terms) {
-        CertificateRequest granted = terms.withNames(terms.names().isEmpty() ? request.names() : terms.names())
-                .withSubject(terms.subject().attributes().isEmpty() ? request.subject() : terms.subject());
+        CertificateRequest granted = granted(request, terms);
         requireSubject(granted);
         KeyPairs.requireStrong(request.publicKey(), granted.subject().toString());
         Certificate certificate = authority.sign(granted, request.publicKey());
@@ -118,7 +117,12 @@ public record StoreRequests(PkiStore store) {
         return store.require(granted.name());
     }
 
-    private static void requireSubject(CertificateRequest granted) {
+    /** {@code terms} with the names and the subject of {@code request}, unless they have their own. */
+ public static CertificateRequest granted(SigningRequest request, CertificateRequest terms) {
+ return terms.withNames(terms.names().isEmpty() ? request.names() : terms.names()) .withSubject(terms.subject().attributes().isEmpty() ? request.subject() : terms.subject());
+ }
+
+ private static void requireSubject(CertificateRequest granted) {
         if (granted.subject().attributes().isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The revoked certificates of a store, and the revocation list that etcd reads as {@code client-crl-file}. */
+/** The revoked certificates of a store, and the revocation list that etcd reads as {@code client-crl-file} and {@code peer-crl-file}. */
 public record StoreRevocations(PkiStore store) {
 
     /** The revocation list. It is in DER, because etcd 3.6 and later cannot read PEM, and then refuse every client. */

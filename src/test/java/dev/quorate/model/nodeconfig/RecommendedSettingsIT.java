@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.cluster.log.LogReason;
 import dev.quorate.model.nodeconfig.Recommendations.Recommendation;
+import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.testing.TestPorts;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
@@ -55,13 +56,15 @@ class RecommendedSettingsIT {
     private static Path directory;
 
     private static TestCertificates certificates;
+ private static Path revocationList;
     private static List<Map<Setting, String>> starts;
 
     /** Settings whose names begin alike get separate starts, because one of them may supply what the other lacks. */
     @BeforeAll
     static void combine() throws IOException {
         certificates = new TestCertificates(Files.createDirectory(directory.resolve("pki")));
-        starts = new ArrayList<>();
+        revocationList = certificates.revocationList(certificates.client("leaver"));
+starts = new ArrayList<>();
         Set<Setting> always = member(directory).values().keySet();
         Set<Map.Entry<Setting, String>> recommended = new LinkedHashSet<>();
         List<Setting> withoutValue = new ArrayList<>();
@@ -86,10 +89,9 @@ class RecommendedSettingsIT {
     private static Optional<String> sample(Setting setting) {
         return switch (setting.flag()) {
             case "listen-metrics-urls", "listen-client-http-urls" -> Optional.of(url("http"));
-            case "client-crl-file" ->
-                Optional.of(certificates
-                        .revocationList(certificates.client("leaver"))
-                        .toString());
+            case "peer-cert-allowed-hostname" -> Optional.of(AllowedPeers.USUAL_NAME);
+ case "client-crl-file", "peer-crl-file" ->
+                Optional.of(revocationList.toString());
             case "auth-token" -> Optional.of(signedTokens());
             default ->
                 Optional.ofNullable(SAMPLES.get(setting.flag()))

@@ -164,8 +164,9 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
                 .example("pki revoke root")
                 .group(CertificateCommands.GROUP)
                 .details("""
-                    etcd reads the revocation list (client-crl-file) for every new connection, so copy the new list to each
-                    member. Clients that are already connected stay connected. A YAML configuration file cannot set that option.
+                    etcd reads the revocation list for every new connection, so copy the new list to each member. The client port
+                    reads client-crl-file, and the peer port peer-crl-file. A YAML configuration file cannot have these options.
+                    Clients that are already connected stay connected.
                     Earlier certificates with the same name are also revoked if they have not expired.
                     """)
                 .effect(Effect.DISRUPTS)
@@ -185,7 +186,7 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
         CertificateAuthority authority = passphrases.authority(invocation, store);
         StoreRevocations.Revoked revoked = new StoreRevocations(store)
                 .revoke(authority, certificate, invocation.get(REASON), invocation.get(LIST_DAYS));
-        RevocationAdvice.of(revoked.list(), stores.validSpec(invocation)).forEach(invocation::note);
+        RevocationAdvice.of(store, stores.validSpec(invocation)).forEach(invocation::note);
         invocation.print(AuthorityViews.revoked(certificate, revoked));
     }
 
@@ -203,8 +204,8 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
         PkiStore store = stores.withAuthority(invocation);
         StoreRevocations revocations = new StoreRevocations(store);
         if (!invocation.dryRun()) {
-            Path list = revocations.refresh(passphrases.authority(invocation, store), invocation.get(LIST_DAYS));
-            RevocationAdvice.afterRefresh(list, stores.validSpec(invocation), revocations.serials())
+            revocations.refresh(passphrases.authority(invocation, store), invocation.get(LIST_DAYS));
+            RevocationAdvice.of(store, stores.validSpec(invocation))
                     .forEach(invocation::note);
         }
         invocation.print(AuthorityViews.list(store, revocations.serials()));

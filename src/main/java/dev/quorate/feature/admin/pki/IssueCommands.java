@@ -19,6 +19,7 @@ import dev.quorate.model.pki.BundleUpdate;
 import dev.quorate.model.pki.ClientBundle;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRequests;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.Passphrases;
 import dev.quorate.session.passphrase.SudoFlags;
@@ -108,6 +109,8 @@ record IssueCommands(
     }
 
     private void issue(Invocation invocation, CertificateIssue issuing, List<CertificateRequest> requests) {
+ Optional<ClusterSpec> cluster = stores.clusterSpec(invocation);
+ requests.forEach(request -> CertificateIssue.requireNoPeer(request, cluster));
         if (invocation.dryRun()) {
             invocation.print(issuing.preview(requests));
             return;
@@ -134,6 +137,7 @@ record IssueCommands(
         SigningRequest request = SigningRequest.read(file);
         CertificateRequest terms = issuing.terms(
                 new CertificateRequests(invocation, store, Optional.empty(), Optional.empty()), invocation, file);
+CertificateIssue.requireNoPeer(StoreRequests.granted(request, terms), stores.clusterSpec(invocation));
         if (invocation.dryRun()) {
             invocation.print(issuing.preview(List.of(terms)));
             return;
@@ -174,7 +178,9 @@ record IssueCommands(
     private CertificateRequest requested(Invocation invocation, PkiStore store) {
         String name = invocation.get(REQUESTED);
         GatewayCertificate.requireValid(invocation, Optional.of(name), stores.clusterSpec(invocation));
-        return wanted(invocation, store).one(name);
+        CertificateRequest request = wanted(invocation, store).one(name);
+CertificateIssue.requireNoPeer(request, stores.clusterSpec(invocation));
+return request;
     }
 
     private CommandSpec renew() {
