@@ -7,6 +7,7 @@ import dev.quorate.Program;
 import dev.quorate.adapter.etcd.Advisories;
 import dev.quorate.console.line.Usage;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.NodeSpec;
@@ -127,7 +128,7 @@ class GeneratedPagesTest {
         ClusterSpec spec = ClusterSpec.of("prod", members)
                 .withToken("kX2vTq8LmZ4wRb7NcY1s")
                 .withEtcd(EtcdSpec.DEFAULT.withVersion(Advisories.known().recommended()));
-        return SpecWriter.write(spec, "The cluster prod.");
+        return SpecWriter.write(AllowedPeers.onlyMembers(spec), "The cluster prod.");
     }
 
     private String tables() {

@@ -11,6 +11,7 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.FindingsView;
+import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
 import java.io.IOException;
@@ -69,7 +70,8 @@ public record ClusterFileCommands(ClusterChoice choice, NewCluster newCluster, N
 
     private void init(Invocation invocation) throws IOException, InterruptedException {
         InitRequest request = InitRequest.of(invocation, newCluster);
-        ClusterSpec spec = newCluster.design(invocation, request.name(), request.members());
+        ClusterSpec designed = newCluster.design(invocation, request.name(), request.members());
+ ClusterSpec spec = request.like().isPresent() ? designed : AllowedPeers.onlyMembers(designed);
         ClusterDocument document = newCluster.write(invocation, spec, request.heading());
         FindingsView report = new FindingsView(findings(invocation, document, NameResolver.OFF), "no problems found");
         invocation.note("lint: " + report.summary());

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.model.spec.AllowedPeers;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterFile;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -241,4 +246,17 @@ class ClusterFileCommandsTest {
         assertThat(console.run("cluster", "quorum-table", "--up-to", "1").written())
                 .isEqualTo("1, 1, 0\n");
     }
+
+@ParameterizedTest
+@CsvSource({"3.4.23, FLAGS", "3.5.14, FLAGS", "3.5.16, YAML", "3.6.16, YAML", "3.7.5, YAML"})
+void initAllowsOnlyTheCertificatesOfMembersAsPeers(String version, ConfigurationSpec.Form form) throws Exception {
+FakeInvocation init = console.run("cluster", "init", "prod", "--member", "a=10.0.0.1", "--etcd-version", version);
+
+ClusterSpec spec = ClusterFile.load(console.file("prod"));
+assertThat(init.notes()).noneMatch(note -> note.contains("blocker"));
+assertThat(spec.configuration().form()).isEqualTo(form);
+assertThat(ClusterAuthority.ofClients(spec).requests())
+.filteredOn(request -> !AllowedPeers.facingClients(spec).getFirst().admits(request))
+.extracting(CertificateRequest::name).containsExactly("client");
+}
 }
