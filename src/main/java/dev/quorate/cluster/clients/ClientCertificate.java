@@ -1,11 +1,13 @@
 package dev.quorate.cluster.clients;
 
+import dev.quorate.adapter.x509.AlternativeName;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRevocations;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -13,7 +15,7 @@ import java.util.Set;
  *
  * @param subject etcd takes its common name for the user
  */
-public record ClientCertificate(String name, String subject, Instant expires) {
+public record ClientCertificate(String name, String subject, Instant expires, Optional<String> commonName, List<AlternativeName> names) {
 
     /** The one that expires first comes first. */
     public static List<ClientCertificate> in(PkiStore store) {
@@ -24,7 +26,7 @@ public record ClientCertificate(String name, String subject, Instant expires) {
                 .map(issued -> new ClientCertificate(
                         issued.name(),
                         issued.certificate().subject().toString(),
-                        issued.certificate().validity().notAfter()))
+                        issued.certificate().validity().notAfter(), issued.certificate().subject().commonName(), issued.certificate().names()))
                 .sorted(Comparator.comparing(ClientCertificate::expires))
                 .toList();
     }

@@ -19,6 +19,7 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.reading.KnownCertificate;
+import dev.quorate.diagnosis.reading.PeerTrust;
 import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterCertificates;
@@ -224,13 +225,13 @@ public final class ReadingsProbe implements AutoCloseable {
             throw new OperatorException(host.unread().get());
         }
         if (!depth.routine()) {
-            return new Readings.HostFiles(certificates(layout), Optional.empty(), List.of());
+            return new Readings.HostFiles(certificates(layout), Optional.empty(), List.of(), Optional.empty());
         }
         try (var certificates = layout.host().ask(() -> certificates(layout));
                 var schedule = layout.host().ask(() -> ScheduleStatus.of(layout))) {
             List<Path> withoutVolume =
                     layout.runtime().definitions().risks(layout).withoutVolume();
-            return new Readings.HostFiles(certificates.get(), schedule.get(), withoutVolume);
+            return new Readings.HostFiles(certificates.get(), schedule.get(), withoutVolume, PeerTrust.of(layout));
         }
     }
 

@@ -39,6 +39,7 @@ import dev.quorate.diagnosis.check.HostChecks;
 import dev.quorate.diagnosis.check.MemberChecks;
 import dev.quorate.diagnosis.check.MetricChecks;
 import dev.quorate.diagnosis.check.PatroniVersionCheck;
+import dev.quorate.diagnosis.check.PeerPortCheck;
 import dev.quorate.diagnosis.check.ReleaseChecks;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.reading.MemberReadings;
@@ -206,6 +207,7 @@ public final class Detectors {
             check("patroni-version", "applications", SHOWN, PatroniVersionCheck::check, KEYS, PATRONI_VERSIONS),
             check("client-no-tls", "TLS", SHOWN, ClientChecks::clientTls, MEMBERS),
             check("peer-no-tls", "TLS", SHOWN, ClientChecks::peerTls, MEMBERS),
+            check("client-as-peer", "hosts", SHOWN, PeerPortCheck::check, HOST),
             check("known-bug", "versions", SHOWN, ReleaseChecks::advisory, STATUS),
             check("downgrade", "versions", SHOWN, ReleaseChecks::downgrade, STATUS),
             check("metrics-unreadable", "metrics", SHOWN, each(MetricChecks::missingMetrics), STATUS),

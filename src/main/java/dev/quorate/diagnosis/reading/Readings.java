@@ -96,5 +96,5 @@ public record Readings(
      * @param withoutVolume the directories with data that its container keeps on no volume
      */
     public record HostFiles(
-            List<KnownCertificate> certificates, Optional<ScheduleStatus> schedule, List<Path> withoutVolume) {}
+            List<KnownCertificate> certificates, Optional<ScheduleStatus> schedule, List<Path> withoutVolume, Optional<PeerTrust> peerTrust) {}
 }

@@ -29,6 +29,7 @@ record ShortReport(DoctorReport report) {
             "v2-keys",
             "client-no-tls",
             "peer-no-tls",
+            "client-as-peer",
             "known-bug",
             "even-voters",
             "empty-start",

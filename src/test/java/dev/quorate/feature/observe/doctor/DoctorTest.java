@@ -273,7 +273,7 @@ class DoctorTest {
                 Duration.ofSeconds(-90),
                 new StrayFiles(Map.of("/data/core", 90_000_000L), Optional.empty()),
                 List.of()));
-        var host = new Readings.HostFiles(List.of(), Optional.of(schedule), List.of());
+        var host = new Readings.HostFiles(List.of(), Optional.of(schedule), List.of(), Optional.empty());
         hosts = List.of(new HostReply<>("etcd1", Optional.of(host), Optional.empty()));
 
         assertThat(findings())

@@ -228,7 +228,7 @@ class MonitoringTest {
     private static ExaminedCluster unreachable() {
         var certificate = new KnownCertificate(
                 "etcd1", Optional.of(Path.of("/etc/etcd/ca.crt")), "1", NOW.plus(Duration.ofDays(365)));
-        var host = new Readings.HostFiles(List.of(certificate), Optional.empty(), List.of());
+        var host = new Readings.HostFiles(List.of(certificate), Optional.empty(), List.of(), Optional.empty());
         var hosts = new Readings.Hosts(
                 List.of(new HostReply<>("etcd1", Optional.of(host), Optional.empty())), List.of(), Map.of());
         var backups = new Readings.Backups(Optional.of(NOW.minusSeconds(90)), List.of());
