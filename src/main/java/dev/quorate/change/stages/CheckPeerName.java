@@ -61,6 +61,10 @@ record CheckPeerName(NodeLayout member, List<NodeLayout> others, boolean issued)
                         : "correct that option, or give the certificates that name in certificates.loopback-names");
             }
             AllowedPeers current = current(other);
+// A member gets its certificate with its restart, so old and new certificates meet old and new rules.
+if (member.joined() && !current.equals(next) && installed().filter(own -> current.admits(own) && !next.admits(own)).isPresent()) {
+return refusal(other, next, "first install the new certificates with 'cluster up', and change the option only afterwards");
+}
             if (issued && !current.admits(planned) && installed().filter(current::admits).isPresent()) {
                 return refusal(other, current, "keep that name in the certificates until 'cluster up' has applied the change of the option");
             }

@@ -76,7 +76,7 @@ public final class PeerPortCheck {
             return (shared.isPresent() ? "" : "give all peer certificates the name %s; then ".formatted(name))
                     + "set peer-cert-allowed-hostname to %s in the definition of each member, and restart them one at a time".formatted(name);
         }
-        return (shared.isPresent() ? "" : "on a machine that has the CA, add %s to certificates.loopback-names, keeping the other names; then ".formatted(name))
+        return (shared.isPresent() ? "" : "on a machine that has the CA, add %s to certificates.loopback-names, keeping the other names, and run 'cluster up'; then ".formatted(name))
                 + (editing == PeerTrust.Editing.OPTION_AS_FLAG ? "set configuration.form to flags; then " : "")
                 + "run 'cluster up --option peer-cert-allowed-hostname=%s'".formatted(name);
     }

@@ -36,8 +36,10 @@ pki = PkiStore.at(directory, Clock.systemUTC());
 }
 
 @Test
-void aRequiredNameMustBeInTheCertificateThatTheMemberWillHave() throws Exception {
-assertThat(change(NO_NAME, RULE, true)).isEqualTo(StepState.done());
+void aRequiredNameMustBeInTheOldAndTheNewCertificate() throws Exception {
+assertThat(change("token: prod", RULE, true)).isEqualTo(StepState.done());
+assertThat(change(RULE + ", " + NO_NAME, RULE, true)).isEqualTo(StepState.done());
+assertThat(change(NO_NAME, RULE, true)).asString().contains("first install the new certificates");
 assertThat(change(NO_NAME, RULE, false)).isInstanceOf(StepState.Blocked.class);
 assertThat(change(RULE, RULE + ", " + NO_NAME, true)).isInstanceOf(StepState.Blocked.class);
 }
