@@ -113,7 +113,10 @@ public record CheckCertificates(NodeLayout layout, Clock clock, List<NodeLayout>
         Set<String> faults = new LinkedHashSet<>();
         if (spec.tls().peers().needsCertificate() && spec.members().size() > 1) {
             faults.addAll(missingName(files.peer(layout.member()), Setting.INITIAL_ADVERTISE_PEER_URLS));
- new CertificatesInUse(layout).notAllowedBy(peers).map(HostFact::what).ifPresent(faults::add);
+            new CertificatesInUse(layout)
+                    .notAllowedBy(peers)
+                    .map(HostFact::what)
+                    .ifPresent(faults::add);
         }
         if (spec.tls().clients().needsCertificate() && newAddress) {
             faults.addAll(missingName(files.server(layout.member()), Setting.ADVERTISE_CLIENT_URLS));

@@ -17,29 +17,34 @@ import java.util.List;
 /** Two members on fake hosts that have their certificates. */
 public final class CertifiedMembers {
 
-private CertifiedMembers() {}
+    private CertifiedMembers() {}
 
-/** @param settings the rest of the cluster file */
-public static ClusterSpec spec(String settings) {
-return ClusterDocument.parse(Path.of("cluster.yaml"),
-"{name: prod, members: [{name: etcd1, address: 10.0.0.1}, {name: etcd2, address: 10.0.0.2}], %s}".formatted(settings)).spec();
-}
+    /** @param settings the rest of the cluster file */
+    public static ClusterSpec spec(String settings) {
+        return ClusterDocument.parse(
+                        Path.of("cluster.yaml"),
+                        "{name: prod, members: [{name: etcd1, address: 10.0.0.1}, {name: etcd2, address: 10.0.0.2}], %s}"
+                                .formatted(settings))
+                .spec();
+    }
 
-public static List<NodeLayout> of(PkiStore pki, String settings) throws IOException {
-ClusterSpec spec = spec(settings);
-for (ClusterAuthority authority : ClusterAuthority.of(spec)) {
-PkiStore store = authority.store(pki);
-store.issue(store.ensureAuthority(authority.settings().request(), PkiStore.NO_PASSPHRASE), authority.requests());
-}
-List<NodeLayout> members = new ArrayList<>();
-for (NodeSpec member : spec.members()) {
-var host = new FakeHost(member.name());
-var layout = new NodeLayout(spec, member, host, MemberSettings.State.NEW, true);
-for (NodeFile file : layout.certificates(pki.directory(), pki.authorityFile())) {
-host.withFile(file.target(), Files.readString(file.source()), file.access());
-}
-members.add(layout);
-}
-return members;
-}
+    public static List<NodeLayout> of(PkiStore pki, String settings) throws IOException {
+        ClusterSpec spec = spec(settings);
+        for (ClusterAuthority authority : ClusterAuthority.of(spec)) {
+            PkiStore store = authority.store(pki);
+            store.issue(
+                    store.ensureAuthority(authority.settings().request(), PkiStore.NO_PASSPHRASE),
+                    authority.requests());
+        }
+        List<NodeLayout> members = new ArrayList<>();
+        for (NodeSpec member : spec.members()) {
+            var host = new FakeHost(member.name());
+            var layout = new NodeLayout(spec, member, host, MemberSettings.State.NEW, true);
+            for (NodeFile file : layout.certificates(pki.directory(), pki.authorityFile())) {
+                host.withFile(file.target(), Files.readString(file.source()), file.access());
+            }
+            members.add(layout);
+        }
+        return members;
+    }
 }

@@ -7,15 +7,17 @@ import java.util.regex.Pattern;
 /** @param hash unsigned, of all keys up to the requested revision; @param compactRevision of the member */
 public record HashKv(ResponseHeader header, int hash, long compactRevision, long hashRevision) {
 
- private static final Pattern PEER_HASH = Pattern.compile("\"hash\":(\\d{1,10})(?:,\"compact_revision\":(-?\\d{1,18}))?[,}]");
+    private static final Pattern PEER_HASH =
+            Pattern.compile("\"hash\":(\\d{1,10})(?:,\"compact_revision\":(-?\\d{1,18}))?[,}]");
 
- /** Reads the response of a peer port to {@code /members/hashkv}. */
- public static Optional<HashKv> ofPeerPage(String page, long revision) {
- Matcher found = PEER_HASH.matcher(page);
- if (!found.find()) {
- return Optional.empty();
- }
- long compacted = found.group(2) == null ? 0 : Long.parseLong(found.group(2));
- return Optional.of(new HashKv(new ResponseHeader(0, 0, revision, 0), (int) Long.parseLong(found.group(1)), compacted, revision));
- }
+    /** Reads the response of a peer port to {@code /members/hashkv}. */
+    public static Optional<HashKv> ofPeerPage(String page, long revision) {
+        Matcher found = PEER_HASH.matcher(page);
+        if (!found.find()) {
+            return Optional.empty();
+        }
+        long compacted = found.group(2) == null ? 0 : Long.parseLong(found.group(2));
+        return Optional.of(new HashKv(
+                new ResponseHeader(0, 0, revision, 0), (int) Long.parseLong(found.group(1)), compacted, revision));
+    }
 }

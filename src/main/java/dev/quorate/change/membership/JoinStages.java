@@ -60,15 +60,17 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
     }
 
     /** Of an adopted cluster, it is not known whom the peer port accepts. */
- private Optional<PeerHash> peerHash() {
- if (layout.adopted()) {
- return Optional.empty();
- }
- ClusterSpec spec = context.spec();
- if (ClusterAuthority.of(spec).size() == 1 && spec.tls().clients() == spec.tls().peers() && !AllowedPeers.of(layout.node().settings()).restricts()) {
- return Optional.of(PeerHash.FROM_HERE);
- }
- return spec.tls().peers() == TlsMode.MUTUAL ? Optional.of(PeerHash.onHost(layout.node())) : Optional.empty();
+    private Optional<PeerHash> peerHash() {
+        if (layout.adopted()) {
+            return Optional.empty();
+        }
+        ClusterSpec spec = context.spec();
+        if (ClusterAuthority.of(spec).size() == 1
+                && spec.tls().clients() == spec.tls().peers()
+                && !AllowedPeers.of(layout.node().settings()).restricts()) {
+            return Optional.of(PeerHash.FROM_HERE);
+        }
+        return spec.tls().peers() == TlsMode.MUTUAL ? Optional.of(PeerHash.onHost(layout.node())) : Optional.empty();
     }
 
     /** See {@link HostInstallation#riskyEdits}. */

@@ -26,11 +26,18 @@ import java.util.Optional;
 record CheckPeerName(NodeLayout member, List<NodeLayout> others, boolean issued) implements CheckStep {
 
     static Stage of(OperationContext cluster) {
-        if (cluster.spec().tls().peers() != TlsMode.MUTUAL || cluster.all().stream().noneMatch(CheckPeerName::restricts)) {
+        if (cluster.spec().tls().peers() != TlsMode.MUTUAL
+                || cluster.all().stream().noneMatch(CheckPeerName::restricts)) {
             return Stage.NONE;
         }
-        return Stage.parallel(cluster.reached(), member -> new CheckPeerName(member,
-                cluster.all().stream().filter(other -> !other.name().equals(member.name())).toList(), !cluster.keepsCertificates()));
+        return Stage.parallel(
+                cluster.reached(),
+                member -> new CheckPeerName(
+                        member,
+                        cluster.all().stream()
+                                .filter(other -> !other.name().equals(member.name()))
+                                .toList(),
+                        !cluster.keepsCertificates()));
     }
 
     private static boolean restricts(NodeLayout member) {
@@ -56,17 +63,32 @@ record CheckPeerName(NodeLayout member, List<NodeLayout> others, boolean issued)
         for (NodeLayout other : others) {
             AllowedPeers next = next(other);
             if (issued ? !next.admits(planned) : !installed().map(next::admits).orElse(true)) {
-                return refusal(other, next, next.hostNames().isEmpty()
-                        ? "correct that option, or the subject of the peer certificates"
-                        : "correct that option, or give the certificates that name in certificates.loopback-names");
+                return refusal(
+                        other,
+                        next,
+                        next.hostNames().isEmpty()
+                                ? "correct that option, or the subject of the peer certificates"
+                                : "correct that option, or give the certificates that name in certificates.loopback-names");
             }
             AllowedPeers current = current(other);
-// A member gets its certificate with its restart, so old and new certificates meet old and new rules.
-if (member.joined() && !current.equals(next) && installed().filter(own -> current.admits(own) && !next.admits(own)).isPresent()) {
-return refusal(other, next, "first install the new certificates with 'cluster up', and change the option only afterwards");
-}
-            if (issued && !current.admits(planned) && installed().filter(current::admits).isPresent()) {
-                return refusal(other, current, "keep that name in the certificates until 'cluster up' has applied the change of the option");
+            // A member gets its certificate with its restart, so old and new certificates meet old and new rules.
+            if (member.joined()
+                    && !current.equals(next)
+                    && installed()
+                            .filter(own -> current.admits(own) && !next.admits(own))
+                            .isPresent()) {
+                return refusal(
+                        other,
+                        next,
+                        "first install the new certificates with 'cluster up', and change the option only afterwards");
+            }
+            if (issued
+                    && !current.admits(planned)
+                    && installed().filter(current::admits).isPresent()) {
+                return refusal(
+                        other,
+                        current,
+                        "keep that name in the certificates until 'cluster up' has applied the change of the option");
             }
         }
         return StepState.done();
@@ -77,6 +99,7 @@ return refusal(other, next, "first install the new certificates with 'cluster up
     }
 
     private static StepState refusal(NodeLayout other, AllowedPeers rule, String remedy) {
-        return StepState.blocked("%s would refuse its peer certificate, which lacks %s".formatted(other.name(), rule.text()), remedy);
+        return StepState.blocked(
+                "%s would refuse its peer certificate, which lacks %s".formatted(other.name(), rule.text()), remedy);
     }
 }

@@ -41,20 +41,28 @@ record CopyRevocationList(NodeLayout member, Setting option, List<NodeLayout> ot
         List<Step> steps = new ArrayList<>();
         for (NodeLayout member : cluster.reached()) {
             List<NodeLayout> others = cluster.currentBut(member.name());
-            Optional<Path> ofClients = spec.tls().clients() == TlsMode.MUTUAL ? file(member, Setting.CLIENT_CRL_FILE) : Optional.empty();
+            Optional<Path> ofClients =
+                    spec.tls().clients() == TlsMode.MUTUAL ? file(member, Setting.CLIENT_CRL_FILE) : Optional.empty();
             Optional<Path> ofPeers = file(member, Setting.PEER_CRL_FILE);
             if (ofClients.isPresent()) {
                 steps.add(new CopyRevocationList(member, Setting.CLIENT_CRL_FILE, others, cluster.pki()));
             }
             if (ofPeers.isPresent() && !ofPeers.equals(ofClients) && spec.tls().peers() == TlsMode.MUTUAL) {
-                steps.add(new CopyRevocationList(member, Setting.PEER_CRL_FILE, others, ClusterAuthority.ofPeers(spec).store(cluster.pki())));
+                steps.add(new CopyRevocationList(
+                        member,
+                        Setting.PEER_CRL_FILE,
+                        others,
+                        ClusterAuthority.ofPeers(spec).store(cluster.pki())));
             }
         }
         return Stage.oneByOne(steps, step -> step);
     }
 
     private static Optional<Path> file(NodeLayout member, Setting option) {
-        return member.node().settings().path(option).filter(path -> path.isAbsolute() && !UnitCredentials.include(path));
+        return member.node()
+                .settings()
+                .path(option)
+                .filter(path -> path.isAbsolute() && !UnitCredentials.include(path));
     }
 
     private Path path() {
@@ -69,17 +77,26 @@ record CopyRevocationList(NodeLayout member, Setting option, List<NodeLayout> ot
     @Override
     public StepState inspect() throws InterruptedException {
         if (member.host().files().exists(path())
-                || member.runtime().isolation().filesOnHost(member.node(), List.of(path())).isEmpty()) {
+                || member.runtime()
+                        .isolation()
+                        .filesOnHost(member.node(), List.of(path()))
+                        .isEmpty()) {
             return StepState.done();
         }
         Optional<Source> source = source();
-        return source.isEmpty() ? missing() : StepState.needed(
-                "the revocation list is missing", List.of(Change.file(path(), "is missing, and is copied from " + source.get().name())));
+        return source.isEmpty()
+                ? missing()
+                : StepState.needed(
+                        "the revocation list is missing",
+                        List.of(Change.file(
+                                path(),
+                                "is missing, and is copied from " + source.get().name())));
     }
 
     private StepState.Blocked missing() {
         return new StepState.Blocked(
-                "%s (%s) does not exist, so the member would refuse every connection on that port".formatted(path(), option.flag()),
+                "%s (%s) does not exist, so the member would refuse every connection on that port"
+                        .formatted(path(), option.flag()),
                 "copy the revocation list to that path; to create a list, run 'pki crl'");
     }
 
@@ -87,7 +104,8 @@ record CopyRevocationList(NodeLayout member, Setting option, List<NodeLayout> ot
         for (NodeLayout other : others) {
             Optional<Path> file = file(other, option);
             try {
-                Optional<PresentFile> found = file.isPresent() ? other.host().files().present(file.get()) : Optional.empty();
+                Optional<PresentFile> found =
+                        file.isPresent() ? other.host().files().present(file.get()) : Optional.empty();
                 if (found.isPresent()) {
                     return Optional.of(new Source(other.name(), found.get().content()));
                 }

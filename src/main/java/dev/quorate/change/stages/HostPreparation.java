@@ -93,14 +93,22 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
         return cluster.inspectedTogether(Stage.sequence(
                 programs,
                 List.of(stages.createUsers(), stages.admitUsers()),
-                directories, List.of(CopyRevocationList.of(cluster)), certificates, List.of(stages.recordInstallations(), CheckPeerTrust.of(cluster)),
+                directories,
+                List.of(CopyRevocationList.of(cluster)),
+                certificates,
+                List.of(stages.recordInstallations(), CheckPeerTrust.of(cluster)),
                 configuration,
                 List.of(stages.configureFirewalls(), stages.writeProfiles())));
     }
 
     /** The stages that need something which only the operator can provide on a host. Inspect them before the first change. */
     public List<Stage> prerequisites() {
-        return List.of(stages.checkAccounts(), stages.configureFirewalls(), prepareLogs(), CheckPeerName.of(cluster), CopyRevocationList.of(cluster));
+        return List.of(
+                stages.checkAccounts(),
+                stages.configureFirewalls(),
+                prepareLogs(),
+                CheckPeerName.of(cluster),
+                CopyRevocationList.of(cluster));
     }
 
     Stage prepareLogs() {

@@ -15,7 +15,8 @@ import java.util.Set;
  *
  * @param subject etcd takes its common name for the user
  */
-public record ClientCertificate(String name, String subject, Instant expires, Optional<String> commonName, List<AlternativeName> names) {
+public record ClientCertificate(
+        String name, String subject, Instant expires, Optional<String> commonName, List<AlternativeName> names) {
 
     /** The one that expires first comes first. */
     public static List<ClientCertificate> in(PkiStore store) {
@@ -26,7 +27,9 @@ public record ClientCertificate(String name, String subject, Instant expires, Op
                 .map(issued -> new ClientCertificate(
                         issued.name(),
                         issued.certificate().subject().toString(),
-                        issued.certificate().validity().notAfter(), issued.certificate().subject().commonName(), issued.certificate().names()))
+                        issued.certificate().validity().notAfter(),
+                        issued.certificate().subject().commonName(),
+                        issued.certificate().names()))
                 .sorted(Comparator.comparing(ClientCertificate::expires))
                 .toList();
     }

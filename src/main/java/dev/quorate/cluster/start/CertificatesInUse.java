@@ -51,7 +51,8 @@ public record CertificatesInUse(NodeLayout layout) {
             Optional<CertificateChain> trusted = peer.chain(PortSettings.PEERS.authority());
             if (trusted.isPresent()
                     && own.get().anchor(trusted.get().certificates()).isPresent()) {
-                return Stream.of(unfit(file.get(), own.get().leaf()), distrusted(peers), notAllowedBy(members)).flatMap(Optional::stream)
+                return Stream.of(unfit(file.get(), own.get().leaf()), distrusted(peers), notAllowedBy(members))
+                        .flatMap(Optional::stream)
                         .toList();
             }
             trusted.ifPresent(_ -> refusing.add(peer.layout.name()));
@@ -62,18 +63,24 @@ public record CertificatesInUse(NodeLayout layout) {
     }
 
     /** The name that another of {@code members} requires, and that its peer certificate lacks. */
- public Optional<HostFact> notAllowedBy(List<NodeLayout> members) throws InterruptedException {
- for (NodeLayout peer : members) {
- AllowedPeers rule = AllowedPeers.of(peer.node().settings());
- if (rule.restricts() && !peer.name().equals(layout.name())
- && chain(Setting.PEER_CERT_FILE).filter(own -> !rule.admits(own.leaf())).isPresent()) {
- return layout.node().settings().path(Setting.PEER_CERT_FILE).map(file -> HostFact.of("peer-not-allowed", file, rule.text()));
- }
- }
- return Optional.empty();
- }
+    public Optional<HostFact> notAllowedBy(List<NodeLayout> members) throws InterruptedException {
+        for (NodeLayout peer : members) {
+            AllowedPeers rule = AllowedPeers.of(peer.node().settings());
+            if (rule.restricts()
+                    && !peer.name().equals(layout.name())
+                    && chain(Setting.PEER_CERT_FILE)
+                            .filter(own -> !rule.admits(own.leaf()))
+                            .isPresent()) {
+                return layout.node()
+                        .settings()
+                        .path(Setting.PEER_CERT_FILE)
+                        .map(file -> HostFact.of("peer-not-allowed", file, rule.text()));
+            }
+        }
+        return Optional.empty();
+    }
 
- /** Why clients that use its advertised URLs refuse it. Others may know it by a name that the certificate has. */
+    /** Why clients that use its advertised URLs refuse it. Others may know it by a name that the certificate has. */
     public Optional<HostFact> forClients() throws InterruptedException {
         List<String> hosts = layout.node().settings().list(Setting.ADVERTISE_CLIENT_URLS).stream()
                 .flatMap(url -> new Endpoint(url).uri().stream())

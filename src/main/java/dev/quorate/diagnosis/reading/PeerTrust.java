@@ -43,9 +43,12 @@ public record PeerTrust(Accepts accepts, AllowedPeers allowed, List<String> shar
         }
         Optional<CertificateChain> own = new CertificatesInUse(layout).chain(Setting.PEER_CERT_FILE);
         List<String> shared = spec.certificates().names().loopback().stream()
-                .filter(name -> !HostRules.isAddress(name) && own.isPresent() && own.get().leaf().covers(name))
+                .filter(name -> !HostRules.isAddress(name)
+                        && own.isPresent()
+                        && own.get().leaf().covers(name))
                 .toList();
-        return Optional.of(new PeerTrust(accepts(layout), AllowedPeers.of(layout.node().settings()), shared, editing(spec)));
+        return Optional.of(
+                new PeerTrust(accepts(layout), AllowedPeers.of(layout.node().settings()), shared, editing(spec)));
     }
 
     private static Accepts accepts(NodeLayout layout) throws InterruptedException {
@@ -65,8 +68,9 @@ public record PeerTrust(Accepts accepts, AllowedPeers allowed, List<String> shar
         if (clients.isEmpty() || peers.isEmpty()) {
             return Accepts.UNKNOWN;
         }
-        boolean shared = clients.get().certificates().stream().anyMatch(authority -> peers.get().certificates().stream()
-                .anyMatch(trusted -> authority.equals(trusted) || authority.isSignedBy(trusted)));
+        boolean shared = clients.get().certificates().stream()
+                .anyMatch(authority -> peers.get().certificates().stream()
+                        .anyMatch(trusted -> authority.equals(trusted) || authority.isSignedBy(trusted)));
         return shared ? Accepts.CLIENT_CA : Accepts.OWN_CA;
     }
 

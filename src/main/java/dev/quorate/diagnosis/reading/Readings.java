@@ -96,5 +96,8 @@ public record Readings(
      * @param withoutVolume the directories with data that its container keeps on no volume
      */
     public record HostFiles(
-            List<KnownCertificate> certificates, Optional<ScheduleStatus> schedule, List<Path> withoutVolume, Optional<PeerTrust> peerTrust) {}
+            List<KnownCertificate> certificates,
+            Optional<ScheduleStatus> schedule,
+            List<Path> withoutVolume,
+            Optional<PeerTrust> peerTrust) {}
 }

@@ -118,11 +118,12 @@ public record StoreRequests(PkiStore store) {
     }
 
     /** {@code terms} with the names and the subject of {@code request}, unless they have their own. */
- public static CertificateRequest granted(SigningRequest request, CertificateRequest terms) {
- return terms.withNames(terms.names().isEmpty() ? request.names() : terms.names()) .withSubject(terms.subject().attributes().isEmpty() ? request.subject() : terms.subject());
- }
+    public static CertificateRequest granted(SigningRequest request, CertificateRequest terms) {
+        return terms.withNames(terms.names().isEmpty() ? request.names() : terms.names())
+                .withSubject(terms.subject().attributes().isEmpty() ? request.subject() : terms.subject());
+    }
 
- private static void requireSubject(CertificateRequest granted) {
+    private static void requireSubject(CertificateRequest granted) {
         if (granted.subject().attributes().isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

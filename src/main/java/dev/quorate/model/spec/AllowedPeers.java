@@ -22,21 +22,26 @@ public record AllowedPeers(List<String> commonNames, List<String> hostNames) {
     public static final String USUAL_NAME = "localhost";
 
     public static AllowedPeers of(NodeSettings settings) {
-        return new AllowedPeers(settings.list(Setting.PEER_CERT_ALLOWED_CN), settings.list(Setting.PEER_CERT_ALLOWED_HOSTNAME));
+        return new AllowedPeers(
+                settings.list(Setting.PEER_CERT_ALLOWED_CN), settings.list(Setting.PEER_CERT_ALLOWED_HOSTNAME));
     }
 
     /** The rule of each member whose peer port trusts the CA of the clients. */
     public static List<AllowedPeers> facingClients(ClusterSpec spec) {
-        if (spec.tls().peers() != TlsMode.MUTUAL || spec.certificates().peerAuthority().isPresent()) {
+        if (spec.tls().peers() != TlsMode.MUTUAL
+                || spec.certificates().peerAuthority().isPresent()) {
             return List.of();
         }
-        return spec.members().stream().map(member -> of(new MemberSettings(spec).of(member, MemberSettings.State.NEW))).toList();
+        return spec.members().stream()
+                .map(member -> of(new MemberSettings(spec).of(member, MemberSettings.State.NEW)))
+                .toList();
     }
 
     /** A new cluster that requires the usual name, with flags if its etcd cannot read that option from a file. */
     public static ClusterSpec onlyMembers(ClusterSpec spec) {
         ConfigurationSpec configuration = spec.configuration();
-        NodeSettings options = new NodeSettings(configuration.options()).with(Setting.PEER_CERT_ALLOWED_HOSTNAME, USUAL_NAME);
+        NodeSettings options =
+                new NodeSettings(configuration.options()).with(Setting.PEER_CERT_ALLOWED_HOSTNAME, USUAL_NAME);
         if (!isConfigurable(spec)) {
             configuration = configuration.withForm(ConfigurationSpec.Form.FLAGS, configuration.file());
         }
@@ -45,7 +50,8 @@ public record AllowedPeers(List<String> commonNames, List<String> hostNames) {
 
     /** Whether the etcd of {@code spec} reads the rule in the form that it is configured in. */
     public static boolean isConfigurable(ClusterSpec spec) {
-        return NodeSettings.NONE.with(Setting.PEER_CERT_ALLOWED_HOSTNAME, USUAL_NAME)
+        return NodeSettings.NONE
+                .with(Setting.PEER_CERT_ALLOWED_HOSTNAME, USUAL_NAME)
                 .fit(spec.etcd().version(), spec.configuration().form().rendered());
     }
 
@@ -70,7 +76,9 @@ public record AllowedPeers(List<String> commonNames, List<String> hostNames) {
     /** The required name with its option, for messages. */
     public String text() {
         return hostNames.isEmpty()
-                ? "the common name %s (%s)".formatted(String.join(" or ", commonNames), Setting.PEER_CERT_ALLOWED_CN.flag())
-                : "the name %s (%s)".formatted(String.join(" or ", hostNames), Setting.PEER_CERT_ALLOWED_HOSTNAME.flag());
+                ? "the common name %s (%s)"
+                        .formatted(String.join(" or ", commonNames), Setting.PEER_CERT_ALLOWED_CN.flag())
+                : "the name %s (%s)"
+                        .formatted(String.join(" or ", hostNames), Setting.PEER_CERT_ALLOWED_HOSTNAME.flag());
     }
 }

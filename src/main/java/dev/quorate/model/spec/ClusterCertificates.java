@@ -226,16 +226,19 @@ public record ClusterCertificates(ClusterSpec spec) {
     }
 
     /** What is issued for {@link #peer}. */
- public CertificateRequest peerRequest(NodeSpec member) {
- return request(plan().requests(), member, PEER);
- }
+    public CertificateRequest peerRequest(NodeSpec member) {
+        return request(plan().requests(), member, PEER);
+    }
 
- private CertificateRequest request(List<CertificateRequest> requests, NodeSpec member, Set<CertificateProfile> profiles) {
- return requests.stream().filter(request -> profiles.contains(request.profile()) && belongsTo(request, member)).findFirst()
- .orElseThrow(() -> new IllegalStateException("no certificate for " + member.name()));
- }
+    private CertificateRequest request(
+            List<CertificateRequest> requests, NodeSpec member, Set<CertificateProfile> profiles) {
+        return requests.stream()
+                .filter(request -> profiles.contains(request.profile()) && belongsTo(request, member))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no certificate for " + member.name()));
+    }
 
- /** The certificate of the client called {@code name} on the host of {@code member}. */
+    /** The certificate of the client called {@code name} on the host of {@code member}. */
     public Pair client(NodeSpec member, String name) {
         return plan().requests().stream()
                 .filter(request -> request.profile() == CertificateProfile.CLIENT)

@@ -24,58 +24,63 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a peer port is told to refuse must never lock out a member. */
 class PeerPortStepsTest {
 
-private static final String RULE = "configuration: {options: {peer-cert-allowed-hostname: localhost}}";
-private static final String NO_NAME = "certificates: {loopback-names: [127.0.0.1]}";
-private static final Path LIST = Path.of("/etc/etcd/ca.crl");
+    private static final String RULE = "configuration: {options: {peer-cert-allowed-hostname: localhost}}";
+    private static final String NO_NAME = "certificates: {loopback-names: [127.0.0.1]}";
+    private static final Path LIST = Path.of("/etc/etcd/ca.crl");
 
-private PkiStore pki;
+    private PkiStore pki;
 
-@BeforeEach
-void open(@TempDir Path directory) {
-pki = PkiStore.at(directory, Clock.systemUTC());
-}
+    @BeforeEach
+    void open(@TempDir Path directory) {
+        pki = PkiStore.at(directory, Clock.systemUTC());
+    }
 
-@Test
-void aRequiredNameMustBeInTheOldAndTheNewCertificate() throws Exception {
-assertThat(change("token: prod", RULE, true)).isEqualTo(StepState.done());
-assertThat(change(RULE + ", " + NO_NAME, RULE, true)).isEqualTo(StepState.done());
-assertThat(change(NO_NAME, RULE, true)).asString().contains("first install the new certificates");
-assertThat(change(NO_NAME, RULE, false)).isInstanceOf(StepState.Blocked.class);
-assertThat(change(RULE, RULE + ", " + NO_NAME, true)).isInstanceOf(StepState.Blocked.class);
-}
+    @Test
+    void aRequiredNameMustBeInTheOldAndTheNewCertificate() throws Exception {
+        assertThat(change("token: prod", RULE, true)).isEqualTo(StepState.done());
+        assertThat(change(RULE + ", " + NO_NAME, RULE, true)).isEqualTo(StepState.done());
+        assertThat(change(NO_NAME, RULE, true)).asString().contains("first install the new certificates");
+        assertThat(change(NO_NAME, RULE, false)).isInstanceOf(StepState.Blocked.class);
+        assertThat(change(RULE, RULE + ", " + NO_NAME, true)).isInstanceOf(StepState.Blocked.class);
+    }
 
-@Test
-void theNameStaysUntilNoMemberRequiresIt() throws Exception {
-assertThat(change(RULE, NO_NAME, true)).isInstanceOf(StepState.Blocked.class);
-assertThat(change(RULE, "token: prod", true)).isEqualTo(StepState.done());
-}
+    @Test
+    void theNameStaysUntilNoMemberRequiresIt() throws Exception {
+        assertThat(change(RULE, NO_NAME, true)).isInstanceOf(StepState.Blocked.class);
+        assertThat(change(RULE, "token: prod", true)).isEqualTo(StepState.done());
+    }
 
-@Test
-void anInstalledCertificateWithoutTheNameIsAFault() throws Exception {
-List<NodeLayout> members = CertifiedMembers.of(pki, RULE + ", " + NO_NAME);
+    @Test
+    void anInstalledCertificateWithoutTheNameIsAFault() throws Exception {
+        List<NodeLayout> members = CertifiedMembers.of(pki, RULE + ", " + NO_NAME);
 
-assertThat(new CheckCertificates(members.getFirst(), Clock.systemUTC(), members, false).inspect()).asString().contains("peer.crt lacks the name localhost");
-assertThat(new CertificatesInUse(members.getFirst()).obstacles(members)).hasSize(1);
-}
+        assertThat(new CheckCertificates(members.getFirst(), Clock.systemUTC(), members, false).inspect())
+                .asString()
+                .contains("peer.crt lacks the name localhost");
+        assertThat(new CertificatesInUse(members.getFirst()).obstacles(members)).hasSize(1);
+    }
 
-@Test
-void aMissingListComesFromAnotherMemberRatherThanFromThisMachine() throws Exception {
-List<NodeLayout> members = CertifiedMembers.of(pki, "configuration: {form: flags, options: {peer-crl-file: %s}}".formatted(LIST));
-var step = new CopyRevocationList(members.getFirst(), Setting.PEER_CRL_FILE, List.of(members.getLast()), pki);
-assertThat(step.inspect()).isInstanceOf(StepState.Blocked.class);
-Files.writeString(pki.directory().resolve(StoreRevocations.LIST), "older");
-assertThat(step.inspect()).isInstanceOf(StepState.Needed.class);
-((FakeHost) members.getLast().host()).withFile(LIST, "newer", FileAccess.PUBLIC);
+    @Test
+    void aMissingListComesFromAnotherMemberRatherThanFromThisMachine() throws Exception {
+        List<NodeLayout> members =
+                CertifiedMembers.of(pki, "configuration: {form: flags, options: {peer-crl-file: %s}}".formatted(LIST));
+        var step = new CopyRevocationList(members.getFirst(), Setting.PEER_CRL_FILE, List.of(members.getLast()), pki);
+        assertThat(step.inspect()).isInstanceOf(StepState.Blocked.class);
+        Files.writeString(pki.directory().resolve(StoreRevocations.LIST), "older");
+        assertThat(step.inspect()).isInstanceOf(StepState.Needed.class);
+        ((FakeHost) members.getLast().host()).withFile(LIST, "newer", FileAccess.PUBLIC);
 
-step.apply();
+        step.apply();
 
-assertThat(members.getFirst().host().files().presentText(LIST)).contains("newer");
-assertThat(step.inspect()).isEqualTo(StepState.done());
-}
+        assertThat(members.getFirst().host().files().presentText(LIST)).contains("newer");
+        assertThat(step.inspect()).isEqualTo(StepState.done());
+    }
 
-private StepState change(String before, String after, boolean issued) throws Exception {
-List<NodeLayout> members = CertifiedMembers.of(pki, before).stream()
-.map(old -> new NodeLayout(CertifiedMembers.spec(after), old.member(), old.host(), old.state(), true).after(Optional.of(old.node()))).toList();
-return new CheckPeerName(members.getFirst(), List.of(members.getLast()), issued).inspect();
-}
+    private StepState change(String before, String after, boolean issued) throws Exception {
+        List<NodeLayout> members = CertifiedMembers.of(pki, before).stream()
+                .map(old -> new NodeLayout(CertifiedMembers.spec(after), old.member(), old.host(), old.state(), true)
+                        .after(Optional.of(old.node())))
+                .toList();
+        return new CheckPeerName(members.getFirst(), List.of(members.getLast()), issued).inspect();
+    }
 }

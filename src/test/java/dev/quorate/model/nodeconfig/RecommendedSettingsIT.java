@@ -46,8 +46,7 @@ class RecommendedSettingsIT {
             Map.entry("max-txn-ops", "1024"),
             Map.entry("max-concurrent-streams", "10000"),
             Map.entry("host-whitelist", ADDRESS),
-            Map.entry(
-                    "cipher-suites", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"),
+            Map.entry("cipher-suites", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"),
             Map.entry("tls-min-version", "TLS1.2"),
             Map.entry("tls-max-version", "TLS1.3"),
             Map.entry("log-outputs", "stderr"));
@@ -56,7 +55,7 @@ class RecommendedSettingsIT {
     private static Path directory;
 
     private static TestCertificates certificates;
- private static Path revocationList;
+    private static Path revocationList;
     private static List<Map<Setting, String>> starts;
 
     /** Settings whose names begin alike get separate starts, because one of them may supply what the other lacks. */
@@ -64,7 +63,7 @@ class RecommendedSettingsIT {
     static void combine() throws IOException {
         certificates = new TestCertificates(Files.createDirectory(directory.resolve("pki")));
         revocationList = certificates.revocationList(certificates.client("leaver"));
-starts = new ArrayList<>();
+        starts = new ArrayList<>();
         Set<Setting> always = member(directory).values().keySet();
         Set<Map.Entry<Setting, String>> recommended = new LinkedHashSet<>();
         List<Setting> withoutValue = new ArrayList<>();
@@ -90,8 +89,7 @@ starts = new ArrayList<>();
         return switch (setting.flag()) {
             case "listen-metrics-urls", "listen-client-http-urls" -> Optional.of(url("http"));
             case "peer-cert-allowed-hostname" -> Optional.of(AllowedPeers.USUAL_NAME);
- case "client-crl-file", "peer-crl-file" ->
-                Optional.of(revocationList.toString());
+            case "client-crl-file", "peer-crl-file" -> Optional.of(revocationList.toString());
             case "auth-token" -> Optional.of(signedTokens());
             default ->
                 Optional.ofNullable(SAMPLES.get(setting.flag()))

@@ -51,7 +51,6 @@ final class PageReader implements AutoCloseable {
     private static final String READ_HEALTH = "{\"key\":\"aGVhbHRo\",\"count_only\":true,\"serializable\":true}";
 
     /** etcd omits a field that is 0. */
-
     private record Page(int status, String text) {}
 
     private final HttpPages pages;

@@ -44,8 +44,8 @@ public final class JoinedData {
     }
 
     /** @param overTls how to ask its peer port if that uses TLS; empty if it cannot be asked */
- public JoinedData(String name, List<Endpoint> endpoints, Optional<PeerHash> overTls) {
- this.overTls = overTls;
+    public JoinedData(String name, List<Endpoint> endpoints, Optional<PeerHash> overTls) {
+        this.overTls = overTls;
         this.name = name;
         this.endpoints = endpoints;
     }
@@ -104,7 +104,7 @@ public final class JoinedData {
         long revision = own.get().header().revision();
         Duration timeout = TO_HASH.plus(DataTime.of(own.get().dbSize()));
         PeerHash port = peerUrl.get().secure() ? overTls.orElseThrow() : PeerHash.FROM_HERE;
-Optional<HashKv> hash = port.ask(client, peerUrl.get(), revision, timeout);
+        Optional<HashKv> hash = port.ask(client, peerUrl.get(), revision, timeout);
         if (hash.isEmpty()) {
             return;
         }

@@ -20,13 +20,15 @@ public interface PeerHash {
     PeerHash FROM_HERE = EtcdClient::peerHash;
 
     /** Empty if the port cannot be asked. */
-    Optional<HashKv> ask(EtcdClient client, Endpoint peerUrl, long revision, Duration timeout) throws InterruptedException;
+    Optional<HashKv> ask(EtcdClient client, Endpoint peerUrl, long revision, Duration timeout)
+            throws InterruptedException;
 
     /** For a port that accepts only members: asks on the member's host, with its own certificate. This needs curl. */
     static PeerHash onHost(Node member) {
         return (_, peerUrl, revision, timeout) -> {
             NodeSettings settings = member.settings();
-            var script = new ShellScript("read the hash of the learner",
+            var script = new ShellScript(
+                    "read the hash of the learner",
                     "curl -q -gsf --http1.1 --noproxy '*' --connect-timeout 5 -X GET --cacert \"$1\" --cert \"$2\" --key \"$3\" -d \"$4\" \"$5\"");
             ShellCommand request = script.reads(
                     settings.get(Setting.PEER_TRUSTED_CA_FILE).orElse(""),
@@ -35,7 +37,11 @@ public interface PeerHash {
                     "{\"revision\":" + revision + "}",
                     peerUrl.text() + "/members/hashkv");
             try {
-                return HashKv.ofPeerPage(member.host().run(request.within(timeout).unremembered()).text(), revision);
+                return HashKv.ofPeerPage(
+                        member.host()
+                                .run(request.within(timeout).unremembered())
+                                .text(),
+                        revision);
             } catch (OperatorException _) {
                 return Optional.empty(); // the hash is then compared after the promotion
             }

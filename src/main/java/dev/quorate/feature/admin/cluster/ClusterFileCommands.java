@@ -71,7 +71,7 @@ public record ClusterFileCommands(ClusterChoice choice, NewCluster newCluster, N
     private void init(Invocation invocation) throws IOException, InterruptedException {
         InitRequest request = InitRequest.of(invocation, newCluster);
         ClusterSpec designed = newCluster.design(invocation, request.name(), request.members());
- ClusterSpec spec = request.like().isPresent() ? designed : AllowedPeers.onlyMembers(designed);
+        ClusterSpec spec = request.like().isPresent() ? designed : AllowedPeers.onlyMembers(designed);
         ClusterDocument document = newCluster.write(invocation, spec, request.heading());
         FindingsView report = new FindingsView(findings(invocation, document, NameResolver.OFF), "no problems found");
         invocation.note("lint: " + report.summary());

@@ -35,16 +35,20 @@ record NewCluster(ClusterFiles files, Supplier<String> tokens) {
         ClusterSpec base = like.map(Example::spec).orElseGet(() -> ClusterSpec.of(name, members));
         ClusterSpec named = base.named(name).withToken(tokens.get());
         ClusterSpec spec = members.isEmpty() ? named : named.withMembers(members);
-        ClusterSpec versioned = spec.withEtcd(at(spec.etcd(), invocation.get(ClusterFlags.ETCD_VERSION).orElseGet(() -> best(spec))));
+        ClusterSpec versioned = spec.withEtcd(
+                at(spec.etcd(), invocation.get(ClusterFlags.ETCD_VERSION).orElseGet(() -> best(spec))));
         return versioned.withSsh(versioned.ssh().overlaidBy(ClusterFlags.ssh(invocation)));
     }
 
     /** etcdutl exists since 3.5. */
-private static EtcdSpec at(EtcdSpec etcd, EtcdVersion version) {
-return etcd.withVersion(version).withPrograms(etcd.programs().stream().filter(program -> !program.equals("etcdutl") || version.atLeast(new EtcdVersion(3, 5, 0))).toList());
-}
+    private static EtcdSpec at(EtcdSpec etcd, EtcdVersion version) {
+        return etcd.withVersion(version)
+                .withPrograms(etcd.programs().stream()
+                        .filter(program -> !program.equals("etcdutl") || version.atLeast(new EtcdVersion(3, 5, 0)))
+                        .toList());
+    }
 
-/** The recommended release, unless etcd comes from another source, which decides the version. */
+    /** The recommended release, unless etcd comes from another source, which decides the version. */
     private static EtcdVersion best(ClusterSpec spec) {
         return spec.etcd().source() instanceof EtcdSpec.Source.Release
                 ? Advisories.known().recommended()

@@ -205,8 +205,7 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
         StoreRevocations revocations = new StoreRevocations(store);
         if (!invocation.dryRun()) {
             revocations.refresh(passphrases.authority(invocation, store), invocation.get(LIST_DAYS));
-            RevocationAdvice.of(store, stores.validSpec(invocation))
-                    .forEach(invocation::note);
+            RevocationAdvice.of(store, stores.validSpec(invocation)).forEach(invocation::note);
         }
         invocation.print(AuthorityViews.list(store, revocations.serials()));
     }

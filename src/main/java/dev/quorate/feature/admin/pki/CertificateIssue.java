@@ -83,20 +83,24 @@ record CertificateIssue(PkiStore store, Clock clock) {
     }
 
     /** Refuses a client certificate with the name by which the members of {@code cluster} recognize each other. */
- static void requireNoPeer(CertificateRequest request, Optional<ClusterSpec> cluster) {
- if (request.profile() != CertificateProfile.CLIENT) {
- return;
- }
- for (AllowedPeers rule : cluster.map(AllowedPeers::facingClients).orElse(List.of())) {
- if (rule.restricts() && rule.admits(request)) {
- throw OperatorException.of(ExitCode.INVALID_INPUT,
- "the client certificate %s would have %s, so the members would accept it as a peer".formatted(request.name(), rule.text()),
- rule.hostNames().isEmpty() ? "specify another common name with --subject" : "omit that name, or specify other names with --san");
- }
- }
- }
+    static void requireNoPeer(CertificateRequest request, Optional<ClusterSpec> cluster) {
+        if (request.profile() != CertificateProfile.CLIENT) {
+            return;
+        }
+        for (AllowedPeers rule : cluster.map(AllowedPeers::facingClients).orElse(List.of())) {
+            if (rule.restricts() && rule.admits(request)) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "the client certificate %s would have %s, so the members would accept it as a peer"
+                                .formatted(request.name(), rule.text()),
+                        rule.hostNames().isEmpty()
+                                ? "specify another common name with --subject"
+                                : "omit that name, or specify other names with --san");
+            }
+        }
+    }
 
- /** Notes to show to the operator before issuing. */
+    /** Notes to show to the operator before issuing. */
     Set<String> notes(List<CertificateRequest> requests, CertificateAuthority authority) {
         Set<String> notes = new LinkedHashSet<>();
         for (CertificateRequest request : requests) {

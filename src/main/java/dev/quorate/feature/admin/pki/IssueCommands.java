@@ -109,8 +109,8 @@ record IssueCommands(
     }
 
     private void issue(Invocation invocation, CertificateIssue issuing, List<CertificateRequest> requests) {
- Optional<ClusterSpec> cluster = stores.clusterSpec(invocation);
- requests.forEach(request -> CertificateIssue.requireNoPeer(request, cluster));
+        Optional<ClusterSpec> cluster = stores.clusterSpec(invocation);
+        requests.forEach(request -> CertificateIssue.requireNoPeer(request, cluster));
         if (invocation.dryRun()) {
             invocation.print(issuing.preview(requests));
             return;
@@ -137,7 +137,7 @@ record IssueCommands(
         SigningRequest request = SigningRequest.read(file);
         CertificateRequest terms = issuing.terms(
                 new CertificateRequests(invocation, store, Optional.empty(), Optional.empty()), invocation, file);
-CertificateIssue.requireNoPeer(StoreRequests.granted(request, terms), stores.clusterSpec(invocation));
+        CertificateIssue.requireNoPeer(StoreRequests.granted(request, terms), stores.clusterSpec(invocation));
         if (invocation.dryRun()) {
             invocation.print(issuing.preview(List.of(terms)));
             return;
@@ -179,8 +179,8 @@ CertificateIssue.requireNoPeer(StoreRequests.granted(request, terms), stores.clu
         String name = invocation.get(REQUESTED);
         GatewayCertificate.requireValid(invocation, Optional.of(name), stores.clusterSpec(invocation));
         CertificateRequest request = wanted(invocation, store).one(name);
-CertificateIssue.requireNoPeer(request, stores.clusterSpec(invocation));
-return request;
+        CertificateIssue.requireNoPeer(request, stores.clusterSpec(invocation));
+        return request;
     }
 
     private CommandSpec renew() {

@@ -30,21 +30,29 @@ final class RevocationAdvice {
     static List<String> of(PkiStore store, Optional<ClusterSpec> cluster) {
         Path list = store.directory().resolve(StoreRevocations.LIST);
         Set<String> serials = new StoreRevocations(store).serials();
-        List<Setting> read = BOTH.stream().filter(option -> cluster.isPresent() && reads(cluster.get(), option)).toList();
+        List<Setting> read = BOTH.stream()
+                .filter(option -> cluster.isPresent() && reads(cluster.get(), option))
+                .toList();
         if (serials.isEmpty() && read.isEmpty()) {
             return List.of("no certificate has been revoked, so the list is empty");
         }
         if (cluster.isEmpty()) {
-            return List.of(copy(list, BOTH),
+            return List.of(
+                    copy(list, BOTH),
                     "etcd accepts these options as flags or environment variables, but ignores them in a YAML configuration file");
         }
         ClusterSpec spec = cluster.get();
-        List<IssuedCertificate> revoked = store.certificates().stream().filter(each -> serials.contains(each.certificate().serialText())).toList();
+        List<IssuedCertificate> revoked = store.certificates().stream()
+                .filter(each -> serials.contains(each.certificate().serialText()))
+                .toList();
         // What a certificate was valid for is not known once it has been replaced.
-        boolean peers = AllowedPeers.facingClients(spec).stream().anyMatch(rule -> read.contains(Setting.PEER_CRL_FILE)
-                || revoked.size() < serials.size() || revoked.stream().anyMatch(each -> rule.admits(each.certificate())));
+        boolean peers = AllowedPeers.facingClients(spec).stream()
+                .anyMatch(rule -> read.contains(Setting.PEER_CRL_FILE)
+                        || revoked.size() < serials.size()
+                        || revoked.stream().anyMatch(each -> rule.admits(each.certificate())));
         List<Setting> needed = peers ? BOTH : List.of(Setting.CLIENT_CRL_FILE);
-        List<Setting> missing = needed.stream().filter(option -> !read.contains(option)).toList();
+        List<Setting> missing =
+                needed.stream().filter(option -> !read.contains(option)).toList();
         List<String> notes = new ArrayList<>(inUse(spec, revoked));
         notes.addAll(missing.isEmpty() ? List.of(copy(list, needed)) : setUp(list, spec, missing));
         return notes;
@@ -55,7 +63,9 @@ final class RevocationAdvice {
                 .filter(request -> request.profile() != CertificateProfile.CLIENT)
                 .map(CertificateRequest::name)
                 .filter(name -> revoked.stream().anyMatch(each -> each.name().equals(name)))
-                .map(name -> "warning: a member uses %s, and would be refused too. Before you copy the list, run 'pki renew %1$s --new-key --install'".formatted(name))
+                .map(name ->
+                        "warning: a member uses %s, and would be refused too. Before you copy the list, run 'pki renew %1$s --new-key --install'"
+                                .formatted(name))
                 .map(UsableHints.of(spec)::in)
                 .toList();
     }
@@ -64,12 +74,16 @@ final class RevocationAdvice {
         boolean yaml = spec.configuration().form() == ConfigurationSpec.Form.YAML;
         String options = names(missing);
         return List.of(
-                "warning: the members still accept revoked certificates%s, because %s".formatted(
-                        missing.contains(Setting.CLIENT_CRL_FILE) ? "" : " on the peer port",
-                        yaml ? "etcd cannot read %s from a YAML configuration file".formatted(options) : "the cluster file does not set " + options),
-                UsableHints.of(spec).in(
-                        "to use the list, first copy %s to every host. Then %sadd %s with that path to configuration.options, and run 'cluster up'; or run 'pki rotate-ca', which does not reissue revoked certificates"
-                                .formatted(list, yaml ? "set configuration.form to flags, " : "", options)));
+                "warning: the members still accept revoked certificates%s, because %s"
+                        .formatted(
+                                missing.contains(Setting.CLIENT_CRL_FILE) ? "" : " on the peer port",
+                                yaml
+                                        ? "etcd cannot read %s from a YAML configuration file".formatted(options)
+                                        : "the cluster file does not set " + options),
+                UsableHints.of(spec)
+                        .in(
+                                "to use the list, first copy %s to every host. Then %sadd %s with that path to configuration.options, and run 'cluster up'; or run 'pki rotate-ca', which does not reissue revoked certificates"
+                                        .formatted(list, yaml ? "set configuration.form to flags, " : "", options)));
     }
 
     private static String copy(Path list, List<Setting> options) {
@@ -81,6 +95,10 @@ final class RevocationAdvice {
     }
 
     private static boolean reads(ClusterSpec spec, Setting option) {
-        return spec.members().stream().allMatch(member -> new MemberSettings(spec).of(member, MemberSettings.State.NEW).get(option).isPresent());
+        return spec.members().stream()
+                .allMatch(member -> new MemberSettings(spec)
+                        .of(member, MemberSettings.State.NEW)
+                        .get(option)
+                        .isPresent());
     }
 }

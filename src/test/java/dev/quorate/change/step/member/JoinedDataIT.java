@@ -50,18 +50,19 @@ class JoinedDataIT {
     }
 
     @Test
-@Tag("long")
-void otherValuesGetNoVoteIfThePeerPortAcceptsOnlyMembers(@TempDir Path directory) throws Exception {
-Tools.require("curl");
-diverge(LocalCluster.of(directory, 1).changed(AllowedPeers::onlyMembers), directory, 1);
+    @Tag("long")
+    void otherValuesGetNoVoteIfThePeerPortAcceptsOnlyMembers(@TempDir Path directory) throws Exception {
+        Tools.require("curl");
+        diverge(LocalCluster.of(directory, 1).changed(AllowedPeers::onlyMembers), directory, 1);
 
-assertThatThrownBy(cluster::up).hasStackTraceContaining("etcd2 has other data than the voting members");
+        assertThatThrownBy(cluster::up).hasStackTraceContaining("etcd2 has other data than the voting members");
 
-assertThat(cluster.state().votes().voters()).isEqualTo(1);
-}
+        assertThat(cluster.state().votes().voters()).isEqualTo(1);
+    }
 
-/** The log gets {@code writes} other writes than the one in the database. The cluster file gets a second member. */
-    private void diverge(LocalCluster ofOne, Path directory, int writes) throws Exception { cluster = ofOne;
+    /** The log gets {@code writes} other writes than the one in the database. The cluster file gets a second member. */
+    private void diverge(LocalCluster ofOne, Path directory, int writes) throws Exception {
+        cluster = ofOne;
         cluster.up();
         Node node = cluster.layout("etcd1").node();
         Path first = directory.resolve("first");

@@ -247,16 +247,19 @@ class ClusterFileCommandsTest {
                 .isEqualTo("1, 1, 0\n");
     }
 
-@ParameterizedTest
-@CsvSource({"3.4.23, FLAGS", "3.5.14, FLAGS", "3.5.16, YAML", "3.6.16, YAML", "3.7.5, YAML"})
-void initAllowsOnlyTheCertificatesOfMembersAsPeers(String version, ConfigurationSpec.Form form) throws Exception {
-FakeInvocation init = console.run("cluster", "init", "prod", "--member", "a=10.0.0.1", "--etcd-version", version);
+    @ParameterizedTest
+    @CsvSource({"3.4.23, FLAGS", "3.5.14, FLAGS", "3.5.16, YAML", "3.6.16, YAML", "3.7.5, YAML"})
+    void initAllowsOnlyTheCertificatesOfMembersAsPeers(String version, ConfigurationSpec.Form form) throws Exception {
+        FakeInvocation init =
+                console.run("cluster", "init", "prod", "--member", "a=10.0.0.1", "--etcd-version", version);
 
-ClusterSpec spec = ClusterFile.load(console.file("prod"));
-assertThat(init.notes()).noneMatch(note -> note.contains("blocker"));
-assertThat(spec.configuration().form()).isEqualTo(form);
-assertThat(ClusterAuthority.ofClients(spec).requests())
-.filteredOn(request -> !AllowedPeers.facingClients(spec).getFirst().admits(request))
-.extracting(CertificateRequest::name).containsExactly("client");
-}
+        ClusterSpec spec = ClusterFile.load(console.file("prod"));
+        assertThat(init.notes()).noneMatch(note -> note.contains("blocker"));
+        assertThat(spec.configuration().form()).isEqualTo(form);
+        assertThat(ClusterAuthority.ofClients(spec).requests())
+                .filteredOn(
+                        request -> !AllowedPeers.facingClients(spec).getFirst().admits(request))
+                .extracting(CertificateRequest::name)
+                .containsExactly("client");
+    }
 }

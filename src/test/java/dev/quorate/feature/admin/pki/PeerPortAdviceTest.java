@@ -15,15 +15,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerPortAdviceTest {
 
-private static final String ONLY_MEMBERS = "peer-cert-allowed-hostname: localhost";
+    private static final String ONLY_MEMBERS = "peer-cert-allowed-hostname: localhost";
 
-@TempDir
-private Path home;
+    @TempDir
+    private Path home;
 
-private PkiConsole console;
+    private PkiConsole console;
 
-@ParameterizedTest
-@CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         ''                                                         | client     | add client-crl-file and peer-crl-file with
         client-crl-file: /l                                        | client     | still accept revoked certificates on the peer port
         client-crl-file: /l, peer-crl-file: /l                     | client     | each member's client-crl-file and peer-crl-file
@@ -31,38 +31,42 @@ private PkiConsole console;
         peer-cert-allowed-hostname: localhost, client-crl-file: /l | etcd1-peer | add peer-crl-file with
         client-crl-file: /l, peer-crl-file: /l                     | etcd1-peer | pki renew etcd1-peer --new-key --install
         """)
-void aRevocationCoversEachPortThatAcceptsTheCertificate(String options, String name, String advice) {
-build(options);
+    void aRevocationCoversEachPortThatAcceptsTheCertificate(String options, String name, String advice) {
+        build(options);
 
-assertThat(console.run("pki", "revoke", name).notes()).anyMatch(note -> note.contains(advice));
-}
+        assertThat(console.run("pki", "revoke", name).notes()).anyMatch(note -> note.contains(advice));
+    }
 
-@Test
-void noClientGetsTheNameOfTheMembers() {
-build("");
-console.run("pki", "request", "guest", "--profile", "client", "--san", "localhost");
-describe(ONLY_MEMBERS);
+    @Test
+    void noClientGetsTheNameOfTheMembers() {
+        build("");
+        console.run("pki", "request", "guest", "--profile", "client", "--san", "localhost");
+        describe(ONLY_MEMBERS);
 
-for (String command : List.of("issue app --san localhost", "request app --san localhost", "issue app --from " + console.file("guest.csr"))) {
-assertThatThrownBy(() -> console.run(("pki " + command + " --profile client").split(" "))).hasMessageContaining("would accept it as a peer");
-}
-assertThat(console.file("app.crt")).doesNotExist();
-console.run("pki", "issue", "app", "--profile", "client", "--san", "app.example");
-assertThat(console.file("app.crt")).exists();
-}
+        for (String command : List.of(
+                "issue app --san localhost",
+                "request app --san localhost",
+                "issue app --from " + console.file("guest.csr"))) {
+            assertThatThrownBy(() -> console.run(("pki " + command + " --profile client").split(" ")))
+                    .hasMessageContaining("would accept it as a peer");
+        }
+        assertThat(console.file("app.crt")).doesNotExist();
+        console.run("pki", "issue", "app", "--profile", "client", "--san", "app.example");
+        assertThat(console.file("app.crt")).exists();
+    }
 
-private void build(String options) {
-console = new PkiConsole(home, Clock.systemUTC());
-describe(options);
-console.run("pki", "init");
-console.run("pki", "issue");
-}
+    private void build(String options) {
+        console = new PkiConsole(home, Clock.systemUTC());
+        describe(options);
+        console.run("pki", "init");
+        console.run("pki", "issue");
+    }
 
-private void describe(String options) {
-ClusterFile.write(new ClusterDirectory(console.pki().getParent()).file(), """
+    private void describe(String options) {
+        ClusterFile.write(new ClusterDirectory(console.pki().getParent()).file(), """
             name: test
             members: [{name: etcd1, address: 10.0.0.1}]
             configuration: {form: flags, options: {%s}}
             """.formatted(options), true);
-}
+    }
 }

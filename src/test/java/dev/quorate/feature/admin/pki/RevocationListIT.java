@@ -42,7 +42,10 @@ class RevocationListIT {
             assertThat(quorate.scriptSucceeds(
                                     "cluster up lab --yes; pki issue --client app,leaver; pki revoke leaver --yes")
                             .errorText())
-                    .contains("still accept revoked certificates", "set configuration.form to flags", "client-crl-file and peer-crl-file");
+                    .contains(
+                            "still accept revoked certificates",
+                            "set configuration.form to flags",
+                            "client-crl-file and peer-crl-file");
             assertThat(Logins.works(cluster, pki.resolve("leaver.crt"), pki.resolve("leaver.key")))
                     .isTrue();
 
@@ -63,16 +66,21 @@ class RevocationListIT {
                     .isTrue();
             assertThat(Logins.works(cluster, pki.resolve("leaver.crt"), pki.resolve("leaver.key")))
                     .isFalse();
-assertThat(peerPortAccepts(cluster, pki, "app")).isTrue();
-assertThat(peerPortAccepts(cluster, pki, "leaver")).isFalse();
+            assertThat(peerPortAccepts(cluster, pki, "app")).isTrue();
+            assertThat(peerPortAccepts(cluster, pki, "leaver")).isFalse();
         }
     }
 
-private static boolean peerPortAccepts(LocalCluster cluster, Path pki, String name) {
-var tls = new EtcdSettings.Tls(Optional.of(pki.resolve("ca.crt")), Optional.of(pki.resolve(name + ".crt")), Optional.of(pki.resolve(name + ".key")), false);
-var port = new Endpoint("https://%s:2380".formatted(cluster.layout("etcd1").member().address()));
-try (EtcdClient client = new GrpcClients().connect(cluster.settings().withTls(tls))) {
-return client.peerHash(port, 0, Duration.ofSeconds(10)).isPresent();
-}
-}
+    private static boolean peerPortAccepts(LocalCluster cluster, Path pki, String name) {
+        var tls = new EtcdSettings.Tls(
+                Optional.of(pki.resolve("ca.crt")),
+                Optional.of(pki.resolve(name + ".crt")),
+                Optional.of(pki.resolve(name + ".key")),
+                false);
+        var port = new Endpoint(
+                "https://%s:2380".formatted(cluster.layout("etcd1").member().address()));
+        try (EtcdClient client = new GrpcClients().connect(cluster.settings().withTls(tls))) {
+            return client.peerHash(port, 0, Duration.ofSeconds(10)).isPresent();
+        }
+    }
 }
