@@ -90,7 +90,7 @@ abstract class MemberRules {
         assertThat(writing)
                 .as("a file that somebody else wrote keeps its owner, mode and label, and a copy of it is saved")
                 .isSubsetOf("""
-                        AdoptedFile ChangeRecords CopyLogin DataSalvage DistributeCertificates ForcedUnitStart HostRestoreTools HostStorage InstallBackupAgent
+                        AdoptedFile ChangeRecords CopyLogin CopyRevocationList DataSalvage DistributeCertificates ForcedUnitStart HostRestoreTools HostStorage InstallBackupAgent
                         KeepRecord LinkBinaries MemberSources PartialSalvage ReconnectBackups RecordCopies RecoveryMeans ReplacedManifest RestoreInput SecondCluster
                         ServiceFiles StagedData TrialRun UpdateClusterFile WantedFile
                         """.split("\\s+"));

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 /** @param hash unsigned, of all keys up to the requested revision; @param compactRevision of the member */
 public record HashKv(ResponseHeader header, int hash, long compactRevision, long hashRevision) {
 
+    /** etcd omits a field that is 0. */
     private static final Pattern PEER_HASH =
             Pattern.compile("\"hash\":(\\d{1,10})(?:,\"compact_revision\":(-?\\d{1,18}))?[,}]");
 

@@ -50,7 +50,6 @@ final class PageReader implements AutoCloseable {
     /** A request of the JSON gateway that counts the key {@code health}, which is in Base64. */
     private static final String READ_HEALTH = "{\"key\":\"aGVhbHRo\",\"count_only\":true,\"serializable\":true}";
 
-    /** etcd omits a field that is 0. */
     private record Page(int status, String text) {}
 
     private final HttpPages pages;
