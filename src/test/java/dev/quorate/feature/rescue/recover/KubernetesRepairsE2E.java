@@ -118,8 +118,15 @@ class KubernetesRepairsE2E {
                         .console()
                         .fails("recover", "--hosts", console.address(1))
                         .text())
-                .contains("has stopped kube-controller-manager");
-        colleague.run("recover --repair --yes --hosts " + console.address(1));
+                .contains("has stopped kube-controller-manager", "kube restart");
+        colleague.run("cluster adopt prod --hosts " + console.address(1));
+        KubernetesNodes.await("the expiry of the killed console's lock")
+                .until(
+                        () -> colleague
+                                .console()
+                                .run("kube", "restart", "--yes")
+                                .text(),
+                        text -> !text.contains("another console"));
         assertControllerManagerRuns();
     }
 
