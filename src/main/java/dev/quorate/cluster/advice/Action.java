@@ -179,7 +179,8 @@ public enum Action {
             inContext("kv revert {0}").and("{1}"),
             "shows the deleted keys and restores them; later changes under that prefix are undone,"
                     + " otherwise {loss}"),
-    RESTORE_NAMESPACE(inContext("kube restore --namespace {0}"), "shows the deleted objects and restores them; {loss}"),
+    RESTORE_NAMESPACE(
+            inContext("kube restore --namespace {0}").onHosts(), "shows the deleted objects and restores them; {loss}"),
 
     // Repair a cluster of which only the endpoints are known.
     REPLACE_THROUGH_API(
