@@ -52,7 +52,7 @@ public record FakeKubectl(Path directory) {
                 *) if [ "$3" = --ignore-not-found ]; then object=$2-$last; else object=$2; fi ;;
                 esac
                 if [ -e "$object.error" ]; then cat "$object.error" >&2; exit 1; fi
-                if [ -e "$object" ]; then cat "$object"; fi
+                if [ -e "$object" ]; then cat "./$object"; fi
                 """);
         directory.resolve("kubectl").toFile().setExecutable(true);
     }

@@ -60,9 +60,15 @@ record GarbageCollector(EtcdClient client, KubeRegistry now, Sleeper sleeper) {
         if (!isReachable()) {
             return Optional.of("the Leases of kube-system are encrypted or are not in this etcd cluster");
         }
-        List<Integer> possible = new ControllerRecords(now).minorVersions();
+        Optional<String> byEtcd = unchecked(new ControllerRecords(now).minorVersions());
+        Optional<Integer> server = byEtcd.flatMap(_ -> ApiServerVersion.minor(now));
+        // A controller manager may be one release older than its API server.
+        return server.isPresent() ? unchecked(List.of(server.get(), server.get() - 1)) : byEtcd;
+    }
+
+    private static Optional<String> unchecked(List<Integer> possible) {
         if (possible.isEmpty()) {
-            return Optional.of("etcd does not show the version of Kubernetes");
+            return Optional.of("etcd does not show the version of Kubernetes, and kubectl does not reach this cluster");
         }
         return possible.stream()
                 .filter(minor -> minor < FIRST_CHECKED || minor > LAST_CHECKED)

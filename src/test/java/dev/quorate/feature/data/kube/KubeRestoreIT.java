@@ -33,6 +33,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code kube restore} on values that a real API server wrote, which are deleted as Kubernetes does it. etcdctl is the judge. */
 class KubeRestoreIT {
+
+    /** Without a UID, so that Quorate does not ask the kubectl of whoever runs the tests. */
+    private static final String KUBE_SYSTEM = "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{}}";
+
     private static final String TERMINATING = ",\"deletionTimestamp\":\"2026-01-01T00:00:00Z\"";
 
     private static EtcdCluster etcd;
@@ -274,7 +278,7 @@ class KubeRestoreIT {
 
     @Test
     void asksForARestartIfLeasesAreEncryptedAndFailsIfObjectsDisappear() throws Exception {
-        put("namespaces/kube-system", object("Namespace", "system", ""));
+        put("namespaces/kube-system", KUBE_SYSTEM);
         put("leases/kube-system/kube-scheduler", "k8s:enc:aescbc:v1:key1:...");
         deleteShop();
         assertThat(program().runCommand("kube restore -n shop --dry-run").errorText())
@@ -322,7 +326,7 @@ class KubeRestoreIT {
     })
     void usesTheLeaseOnlyOnVersionsThatWereChecked(String pod, String kubeadm, String kubelet, String notice) {
         String with = "{\"apiVersion\":\"v1\",\"kind\":\"Any\",";
-        put("namespaces/kube-system", object("Namespace", "system", ""));
+        put("namespaces/kube-system", KUBE_SYSTEM);
         put("leases/kube-system/kube-scheduler", object("Lease", "lease", ""));
         put(
                 "pods/kube-system/kube-controller-manager-a",
