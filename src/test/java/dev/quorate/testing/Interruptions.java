@@ -15,6 +15,9 @@ public final class Interruptions {
     /** Clients have written meanwhile, so each run saves a snapshot of its own, and must get beyond it. */
     private static final String SNAPSHOT = "save snapshot";
 
+    /** A process that moves keeps its directory, so each run writes the shared record there before it removes the old files. */
+    private static final String REMOVAL = "remove files";
+
     private final List<String> steps = new ArrayList<>();
 
     /** Runs an operation with a listener. */
@@ -61,8 +64,10 @@ public final class Interruptions {
         @Override
         public void stepFinished(StepOutcome outcome) {
             if (outcome.changed()) {
-                changed |= !outcome.step().title().equals(SNAPSHOT);
-                steps.add(outcome.step().title() + " on " + outcome.step().target());
+                String title = outcome.step().title();
+                String step = title + " on " + outcome.step().target();
+                changed |= !title.equals(SNAPSHOT) && !(title.equals(REMOVAL) && steps.contains(step));
+                steps.add(step);
             }
         }
     }

@@ -130,6 +130,8 @@ class InterruptedReplacementIT {
                 interruptions.runToTheEnd(listener ->
                         migration.open(kept(cluster)).forEach(member -> move(cluster, migration, member, listener)));
                 cluster.changed(spec -> kept(cluster).spec());
+                ClusterDocument wanted = cluster.known().document();
+                ClusterFile.write(wanted.file(), wanted.text(), true);
                 assertThat(cluster.missing(writer.end())).isEmpty();
             }
 
