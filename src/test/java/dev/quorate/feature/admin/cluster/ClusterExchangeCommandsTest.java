@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.model.spec.AllowedPeers;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -343,7 +345,7 @@ class ClusterExchangeCommandsTest {
         console.run("cluster", "import", "again", inventory.toString());
 
         ClusterSpec prod = ClusterFile.load(console.file("prod"));
-        assertThat(ClusterFile.load(console.file("again"))).isEqualTo(prod.named("again"));
+        assertThat(AllowedPeers.onlyMembers(ClusterFile.load(console.file("again")))).isEqualTo(prod.named("again"));
     }
 
     private static List<String> bash(String script) throws IOException {

@@ -36,7 +36,7 @@ diagnosis:
     - subject: deletions
       reason: "only the endpoints were queried; run recover for a full check"
 revision: 9
-advisory: "etcd 3.5.16, critical: the members' data can diverge if one transaction both writes and reads at a compacted revision, fixed in 3.7.0; to list all known bugs (22 more), run version --cluster"
+advisory: "etcd 3.5.16, critical: the members' data can diverge if one transaction both writes and reads at a compacted revision, fixed in 3.7.0; to list all known bugs (23 more), run version --cluster"
 leader: etcd2
 members:
   - name: etcd1
