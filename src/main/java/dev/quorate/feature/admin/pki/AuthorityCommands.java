@@ -51,6 +51,13 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
     static final Flag<String> CERTIFICATE_FILE =
             Flag.value("certificate-file", ValueTypes.TEXT, "ca.crt", "name of the certificate file");
     static final Flag<String> KEY_FILE = Flag.value("key-file", ValueTypes.TEXT, "ca.key", "name of the key file");
+    private static final String REVOKE = """
+                    etcd reads the revocation list for every new connection, so copy the new list to each member. The client port
+                    reads client-crl-file, and the peer port peer-crl-file. A YAML configuration file cannot have these options.
+                    Clients that are already connected stay connected.
+                    Earlier certificates with the same name are also revoked if they have not expired.
+                    """;
+
     private static final Flag<Boolean> REPLACE =
             Flag.bool("replace", "replaces the existing CA; the old CA is moved aside");
     private static final Flag<Duration> FOR = Flag.value(
@@ -163,12 +170,7 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
         return CommandSpec.named("pki revoke", "Revokes a certificate and writes the revocation list")
                 .example("pki revoke root")
                 .group(CertificateCommands.GROUP)
-                .details("""
-                    etcd reads the revocation list for every new connection, so copy the new list to each member. The client port
-                    reads client-crl-file, and the peer port peer-crl-file. A YAML configuration file cannot have these options.
-                    Clients that are already connected stay connected.
-                    Earlier certificates with the same name are also revoked if they have not expired.
-                    """)
+                .details(REVOKE)
                 .effect(Effect.DISRUPTS)
                 .arguments(CERTIFICATE)
                 .flags(PkiFlags.DIRECTORY, REASON, LIST_DAYS)

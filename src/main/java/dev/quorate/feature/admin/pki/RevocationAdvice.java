@@ -63,10 +63,10 @@ final class RevocationAdvice {
                 .filter(request -> request.profile() != CertificateProfile.CLIENT)
                 .map(CertificateRequest::name)
                 .filter(name -> revoked.stream().anyMatch(each -> each.name().equals(name)))
-                .map(name ->
-                        "warning: a member uses %s, and would be refused too. Before you copy the list, run 'pki renew %1$s --new-key --install'"
-                                .formatted(name))
-                .map(UsableHints.of(spec)::in)
+                .map(name -> UsableHints.of(spec)
+                        .in(
+                                "warning: a member uses %s, and would be refused too. Before you copy the list, run 'pki renew %1$s --new-key --install'"
+                                        .formatted(name)))
                 .toList();
     }
 

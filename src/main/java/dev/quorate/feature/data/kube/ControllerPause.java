@@ -15,6 +15,7 @@ import dev.quorate.change.runner.RunRequest;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.cluster.records.OwnEndpoints;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Invocation;
@@ -129,7 +130,7 @@ record ControllerPause(
     }
 
     private String toStart() {
-        return "run 'kube restart %s'".formatted(cluster.name());
+        return UsableHints.of(cluster.spec()).in("run 'kube restart %s'".formatted(cluster.name()));
     }
 
     /** Does {@code work} wherever one was stopped, and returns the hosts on which it has failed. */

@@ -1,7 +1,5 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.model.spec.AllowedPeers;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +12,7 @@ import dev.quorate.model.pki.ClientBundle;
 import dev.quorate.model.pki.Exports;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreImports;
+import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterFile;
@@ -345,7 +344,8 @@ class ClusterExchangeCommandsTest {
         console.run("cluster", "import", "again", inventory.toString());
 
         ClusterSpec prod = ClusterFile.load(console.file("prod"));
-        assertThat(AllowedPeers.onlyMembers(ClusterFile.load(console.file("again")))).isEqualTo(prod.named("again"));
+        assertThat(AllowedPeers.onlyMembers(ClusterFile.load(console.file("again"))))
+                .isEqualTo(prod.named("again"));
     }
 
     private static List<String> bash(String script) throws IOException {
