@@ -59,7 +59,7 @@ public interface HostFiles {
     /** The SHA-256 of a file, which must exist, in lower-case hexadecimal. */
     String sha256(Path path) throws InterruptedException;
 
-    /** The names in a directory, sorted; empty if the directory does not exist. */
+    /** The names in a directory, sorted; empty if the directory does not exist. Fails if that cannot be determined. */
     List<String> list(Path directory) throws InterruptedException;
 
     /**

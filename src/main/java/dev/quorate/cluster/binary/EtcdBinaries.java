@@ -6,6 +6,7 @@ import dev.quorate.base.environment.UserHome;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,7 +94,11 @@ public final class EtcdBinaries {
     private List<EtcdVersion> cachedVersions() throws InterruptedException {
         List<String> names = new ArrayList<>();
         for (Path directory : cache.local()) {
-            names.addAll(host.files().list(directory));
+            try {
+                names.addAll(host.files().list(directory));
+            } catch (OperatorException e) { // it may be in the closed home of another user
+                Tolerated.failure("list the cache", e);
+            }
         }
         return names.stream()
                 .distinct()

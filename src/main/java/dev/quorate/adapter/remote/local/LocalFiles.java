@@ -12,6 +12,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -73,13 +74,12 @@ record LocalFiles(String host, Path root) implements HostFiles {
     @Override
     public List<String> list(Path directory) {
         return attempt("list", directory, () -> {
-            if (!Files.isDirectory(directory)) {
-                return List.of();
-            }
             try (Stream<Path> entries = Files.list(directory)) {
                 return entries.map(entry -> String.valueOf(entry.getFileName()))
                         .sorted()
                         .toList();
+            } catch (NoSuchFileException | NotDirectoryException _) {
+                return List.of();
             }
         });
     }

@@ -35,9 +35,9 @@ record SshFiles(SshHost host) implements HostFiles {
             "if [ -e \"$2\" ] || [ -L \"$2\" ]; then echo \"$2 already exists\" >&2; exit 1; fi; mv -T -- \"$1\""
                     + " \"$2\"";
     private static final List<String> STATS = List.of("LC_ALL=C", "stat", "-c", "%F|%s|%a|%U|%G|%n", "--");
-    private static final String LIST = "[ ! -d \"$1\" ] || find -H \"$1\" -mindepth 1 -maxdepth 1 -print0";
     private static final String ACCESS = "[ -z \"$3\" ] || chown -h -- \"$3\" \"$1\" || exit; chmod -- \"$2\" \"$1\"";
 
+    private static final ShellScript LIST = ShellScript.file("list-directory", "list a directory");
     private static final ShellScript CHECKSUM = ShellScript.file("checksums", "compute checksums");
     private static final ShellScript SUMMED = ShellScript.file("summed-files", "compute checksums");
     private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
@@ -58,7 +58,7 @@ record SshFiles(SshHost host) implements HostFiles {
         }
         CommandResult result = host.run(ShellCommand.reads(
                 "env", Stream.concat(STATS.stream(), paths.stream()).toArray()));
-        if (!result.succeeded() && !result.errorText().lines().allMatch(SshFiles::isAbsence)) {
+        if (!result.succeeded() && !isAbsence(result)) {
             succeeded("inspect", paths.iterator().next(), result);
         }
         Map<Path, FileFacts> found = new LinkedHashMap<>();
@@ -74,8 +74,13 @@ record SshFiles(SshHost host) implements HostFiles {
         return new FileFacts(kind(parts[0]), Long.parseLong(parts[1]), Integer.parseInt(parts[2], 8), owner);
     }
 
-    private static boolean isAbsence(String errors) {
-        return errors.contains("No such file or directory") || errors.contains("Not a directory");
+    /** A command that was killed has failed without a message, and shows nothing about the file. */
+    private static boolean isAbsence(CommandResult failed) {
+        return !failed.errorText().isBlank()
+                && failed.errorText()
+                        .lines()
+                        .allMatch(
+                                line -> line.contains("No such file or directory") || line.contains("Not a directory"));
     }
 
     private static FileFacts.Kind kind(String words) {
@@ -96,7 +101,7 @@ record SshFiles(SshHost host) implements HostFiles {
     @Override
     public Optional<PresentFile> present(Path path) throws InterruptedException {
         CommandResult result = host.run(new ShellScript("read " + path, PRESENT).reads(path));
-        if (!result.succeeded() && result.errorText().lines().allMatch(SshFiles::isAbsence)) {
+        if (!result.succeeded() && isAbsence(result)) {
             return Optional.empty();
         }
         byte[] output = succeeded("read", path, result).output();
@@ -163,7 +168,7 @@ record SshFiles(SshHost host) implements HostFiles {
 
     @Override
     public List<String> list(Path directory) throws InterruptedException {
-        CommandResult result = host.run(new ShellScript("list " + directory, LIST).reads(directory));
+        CommandResult result = host.run(LIST.reads(directory).called("list " + directory));
         String names = succeeded("list", directory, result).text();
         return Stream.of(names.split("\0"))
                 .filter(path -> !path.isEmpty())

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -230,6 +231,16 @@ class LocalHostTest {
         assertThatThrownBy(() -> files.delete(directory)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> readOnly.services().start("etcd")).isInstanceOf(IllegalStateException.class);
         assertThat(files.list(directory)).isEmpty();
+    }
+
+    @Test
+    void doesNotTakeAnUnreadableDirectoryForAMissingOne() throws Exception {
+        Path loop = Files.createSymbolicLink(directory.resolve("loop"), Path.of("loop"));
+        Path file = Files.createFile(directory.resolve("file"));
+
+        assertThatThrownBy(() -> host.files().list(loop.resolve("wal"))).hasMessageStartingWith("cannot list " + loop);
+        assertThat(List.of(directory.resolve("missing/wal"), file, file.resolve("wal")))
+                .allSatisfy(path -> assertThat(host.files().list(path)).isEmpty());
     }
 
     private static byte[] bytes(String text) {

@@ -153,6 +153,33 @@ class ProgramHostTest {
         }
     }
 
+    /** Unlike a mode, a loop of links stops root too. */
+    @Test
+    void doesNotTakeAnUnreadableDirectoryForAMissingOne() throws Exception {
+        Path loop = Files.createSymbolicLink(directory.resolve("loop"), Path.of("loop"));
+        Path file = Files.createFile(directory.resolve("file"));
+        try (var pod = busybox()) {
+            HostFiles files = pod.host().files();
+
+            assertThatThrownBy(() -> files.list(loop.resolve("wal"))).hasMessageStartingWith("cannot list " + loop);
+            assertThat(List.of(directory.resolve("missing/wal"), file, file.resolve("wal")))
+                    .allSatisfy(path -> assertThat(files.list(path)).isEmpty());
+        }
+    }
+
+    @Test
+    void doesNotTakeASilentFailureForAMissingFile() throws Exception {
+        Path programs = Files.createDirectory(directory.resolve("bin"));
+        Path stat = Files.writeString(programs.resolve("stat"), "#!/bin/sh\nexit 137\n");
+        assertThat(stat.toFile().setExecutable(true)).isTrue();
+        try (var pod = through("PATH=%s:$PATH; exec sh -c \"$1\"".formatted(programs))) {
+            HostFiles files = pod.host().files();
+
+            assertThatThrownBy(() -> files.stat(stat)).hasMessageStartingWith("cannot inspect " + stat);
+            assertThatThrownBy(() -> files.present(stat)).hasMessageStartingWith("cannot read " + stat);
+        }
+    }
+
     @Test
     void aCommandThatTakesTooLongIsEndedWithItsChildren() throws Exception {
         Path child = directory.resolve("child");
