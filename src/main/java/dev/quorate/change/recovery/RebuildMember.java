@@ -121,6 +121,11 @@ public record RebuildMember(ReplaceMember replacement, ApiServers apiServers, Ow
 
     @Override
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
+        if (invocation.brief()) {
+            invocation.note("%s has rejoined %s. Any writes that only it had remain in its old data."
+                    .formatted(member(), cluster.name()));
+            return;
+        }
         invocation.note(("%1$s has rejoined the cluster%2$s. No data was lost from the"
                         + " majority. Any writes that only %1$s had remain in its old data on its host, which was not deleted.")
                 .formatted(member(), PromoteMember.hasCompared(report) ? " with the data of the majority" : ""));

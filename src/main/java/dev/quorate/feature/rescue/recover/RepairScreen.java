@@ -4,6 +4,7 @@ import dev.quorate.base.failure.Hint;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
+import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.rescue.recover.RepairView.Result;
@@ -99,11 +100,15 @@ final class RepairScreen {
                 invocation.note("Repair: " + (asksByItself(step) ? step.effect() : step.command()));
             }
         }
-        // The plan of a recovery states its loss. Other commands may not know what the diagnosis has found.
-        boolean untold = step.loss().writes() && !step.action().replacesAllData();
-        if (invocation.showsReport() && hasPlan && untold) {
+        if (invocation.showsReport() && hasPlan && step.loss().writes() && !planStatesLoss(step)) {
             invocation.note("warning: " + step.loss().text(String.join(", ", step.members())));
         }
+    }
+
+    /** Other commands may not know what the diagnosis has found. */
+    private static boolean planStatesLoss(Advice step) {
+        return step.action().replacesAllData()
+                || (step.action().rejoinsMember() && step.loss().equals(Loss.of(Loss.Kind.OWN_WRITES)));
     }
 
     /** {@code host exec} has no plan, but shows its command and asks. */

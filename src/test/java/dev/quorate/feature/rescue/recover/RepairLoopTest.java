@@ -259,6 +259,22 @@ class RepairLoopTest {
                         next -> assertThat(next).isEqualTo("Next: member promote m"));
     }
 
+    @Test
+    void warnsOnlyOfALossThatThePlanDoesNotState() throws Exception {
+        FakeInvocation person = invocation(OutputFormat.AUTO).withBriefNotes();
+        Loss own = Loss.of(Loss.Kind.OWN_WRITES);
+        cluster.advice.add(RepairOptions.of(step(Action.REBUILD_MEMBER).losing(own)));
+        cluster.advice.add(RepairOptions.of(step(Action.REPLACE_MEMBER).losing(own.with(Loss.V2.LOST))));
+
+        RepairLoop.run(person, cluster, cluster);
+
+        assertThat(person.notes())
+                .filteredOn(note -> note.startsWith("warning:"))
+                .singleElement()
+                .asString()
+                .contains("v2");
+    }
+
     private static FakeInvocation invocation(OutputFormat format) {
         return new FakeInvocation(Lines.bind(List.of(WITH_PLAN), List.of("plan")), format);
     }
