@@ -122,7 +122,7 @@ public record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery rec
                         Topic.CHANGES,
                         "%s becomes the only member; the others then rejoin, and their old data is moved aside"
                                 .formatted(ProperName.of(survivor.name())))
-                .with(Topic.LOSES, Loss.of(Loss.Kind.OTHER_MEMBERS).text(survivor.name()))
+                .with(Topic.LOSES, Loss.of(Loss.Kind.OTHER_MEMBERS).subject(survivor.name()))
                 .with(Topic.KEEPS, kept(preview))
                 .with(Topic.CLIENTS, recovery.apiServersMeanwhile());
     }

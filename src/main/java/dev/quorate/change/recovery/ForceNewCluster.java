@@ -248,19 +248,18 @@ public final class ForceNewCluster implements RecoveryOperation {
 
     private List<String> lostWrites(Survivors left) {
         Survivor best = left.found().getFirst();
-        List<String> lost = new ArrayList<>();
+        List<Loss> lost = new ArrayList<>();
         if (!best.data().startable()) {
-            lost.add(recovery.loss(Loss.Kind.DAMAGED_FILES, best.member()));
+            lost.add(recovery.loss(Loss.Kind.DAMAGED_FILES));
         }
         if (!wasAlone(left)) {
-            lost.add(
-                    lost.isEmpty()
-                            ? recovery.loss(
-                                    from.isPresent() ? Loss.Kind.MAJORITY_WRITES : Loss.Kind.OTHER_MEMBERS,
-                                    best.member())
-                            : Loss.of(Loss.Kind.OTHER_MEMBERS).text(best.member()));
+            Loss.Kind others = from.isPresent() ? Loss.Kind.MAJORITY_WRITES : Loss.Kind.OTHER_MEMBERS;
+            lost.add(lost.isEmpty() ? recovery.loss(others) : Loss.of(Loss.Kind.OTHER_MEMBERS));
         }
-        return lost.isEmpty() ? List.of(recovery.loss(Loss.Kind.LATER_WRITES, best.member())) : lost;
+        if (lost.isEmpty()) {
+            lost.add(recovery.loss(Loss.Kind.LATER_WRITES));
+        }
+        return lost.stream().map(loss -> loss.subject(best.member())).toList();
     }
 
     private boolean wasAlone(Survivors left) {
@@ -295,7 +294,10 @@ public final class ForceNewCluster implements RecoveryOperation {
 
     private String unreadLoss(String member) {
         return "%s becomes a new cluster with the data of %s, which has not been read yet; %s"
-                .formatted(cluster, member, recovery.loss(Loss.Kind.MAJORITY_WRITES, member));
+                .formatted(
+                        cluster,
+                        member,
+                        recovery.loss(Loss.Kind.MAJORITY_WRITES).text(member));
     }
 
     /** What is kept, and what may be lost: nobody can know what only the lost members had. */
@@ -306,11 +308,11 @@ public final class ForceNewCluster implements RecoveryOperation {
         losses.add("%s becomes a new cluster with the data of %s%s"
                 .formatted(cluster, best.member(), from.isPresent() ? "" : ": " + best.described()));
         if (from.isPresent()) {
-            losses.add(recovery.loss(Loss.Kind.MAJORITY_WRITES, best.member()));
+            losses.add(recovery.loss(Loss.Kind.MAJORITY_WRITES).text(best.member()));
         } else if (best.data().startable()) {
-            losses.add(recovery.loss(Loss.Kind.OTHER_MEMBERS, best.member()));
+            losses.add(recovery.loss(Loss.Kind.OTHER_MEMBERS).text(best.member()));
         } else {
-            losses.add(recovery.loss(Loss.Kind.DAMAGED_FILES, best.member()));
+            losses.add(recovery.loss(Loss.Kind.DAMAGED_FILES).text(best.member()));
             losses.add(Loss.of(Loss.Kind.OTHER_MEMBERS).text(best.member()));
         }
         losses.addAll(left.losses());

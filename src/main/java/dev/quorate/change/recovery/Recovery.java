@@ -214,8 +214,8 @@ public final class Recovery {
     }
 
     /** What the recovery of the last {@link #survey} loses, in the words of the advice. */
-    String loss(Loss.Kind kind, String member) {
-        return Loss.of(kind).with(v2).text(member);
+    Loss loss(Loss.Kind kind) {
+        return Loss.of(kind).with(v2);
     }
 
     /** Adds to {@code own} what every recovery into a new cluster says about itself. */

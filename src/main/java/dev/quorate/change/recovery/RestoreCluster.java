@@ -186,7 +186,9 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
         return recovery.summary(
                 PlanSummary.of("restore " + known.name(), Listed.SETUP)
                         .with(Topic.CHANGES, "all data is replaced by " + origin())
-                        .with(Topic.LOSES, recovery.loss(Loss.Kind.AFTER_SNAPSHOT, known.name()))
+                        .with(
+                                Topic.LOSES,
+                                recovery.loss(Loss.Kind.AFTER_SNAPSHOT).subject(known.name()))
                         .with(Topic.WARNING, doubts()),
                 known.spec());
     }
@@ -200,7 +202,8 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
         }
         List<String> losses = new ArrayList<>();
         losses.add("all data of %s is replaced by %s; %s; the old data is moved aside on each host"
-                .formatted(name, origin(), recovery.loss(Loss.Kind.AFTER_SNAPSHOT, name)));
+                .formatted(
+                        name, origin(), recovery.loss(Loss.Kind.AFTER_SNAPSHOT).text(name)));
         losses.addAll(doubts());
         losses.addAll(recovery.warnings());
         losses.addAll(recovery.apiServersMeanwhile());

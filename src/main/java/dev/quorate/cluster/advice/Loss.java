@@ -15,22 +15,27 @@ public record Loss(Kind kind, long keptRevision, Optional<Instant> since, V2 v2)
 
     /** Which data is lost. The names are stable, because they appear in JSON. */
     public enum Kind {
-        NONE("no data is lost"),
-        HISTORY("old revisions are removed, and all current keys are kept"),
-        OWN_WRITES("writes that only {members} has are lost to the cluster, but its old data is moved aside,"
-                + " not deleted"),
-        MAJORITY_WRITES("writes that only the other members have are lost to the cluster, but their old data is"
-                + " moved aside, not deleted"),
-        OTHER_MEMBERS("writes that only the other members have are lost"),
-        DAMAGED_FILES("writes that exist only in damaged files are lost"),
-        LATER_WRITES("later writes are lost"),
-        AFTER_SNAPSHOT("writes made after the snapshot are lost"),
-        REPLACED_DATA("the data of the members is replaced, and writes that the new data does not contain are lost");
+        NONE("no data", " is lost"),
+        HISTORY("old revisions", " are removed, and all current keys are kept"),
+        OWN_WRITES(
+                "writes that only {members} has",
+                " are lost to the cluster, but its old data is moved aside, not deleted"),
+        MAJORITY_WRITES(
+                "writes that only the other members have",
+                " are lost to the cluster, but their old data is moved aside, not deleted"),
+        OTHER_MEMBERS("writes that only the other members have", " are lost"),
+        DAMAGED_FILES("writes that exist only in damaged files", " are lost"),
+        LATER_WRITES("later writes", " are lost"),
+        AFTER_SNAPSHOT("writes made after the snapshot", " are lost"),
+        REPLACED_DATA(
+                "the data of the members", " is replaced, and writes that the new data does not contain are lost");
 
-        private final String text;
+        private final String subject;
+        private final String predicate;
 
-        Kind(String text) {
-            this.text = text;
+        Kind(String subject, String predicate) {
+            this.subject = subject;
+            this.predicate = predicate;
         }
 
         public String id() {
@@ -75,11 +80,20 @@ public record Loss(Kind kind, long keptRevision, Optional<Instant> since, V2 v2)
 
     /** @param members the names of those that the repair is about, as they are shown */
     public String text(String members) {
-        String writes = kind.text.replace("{members}", members) + limit();
+        return text(members, kind.predicate, " are lost");
+    }
+
+    /** Like {@link #text}, for a row whose label says that this is lost. */
+    public String subject(String members) {
+        return text(members, "", "");
+    }
+
+    private String text(String members, String predicate, String predicateOfKeys) {
+        String writes = kind.subject.replace("{members}", members) + predicate + limit();
         if (v2 == V2.UNAFFECTED) {
             return writes;
         }
-        String keys = "all keys of the v2 API are lost";
+        String keys = "all keys of the v2 API" + predicateOfKeys;
         // Only undamaged data of a cluster that has lost its quorum can be continued in place.
         boolean avoidable = v2 == V2.LOST_UNLESS_IN_PLACE && kind == Kind.OTHER_MEMBERS;
         return (kind == Kind.NONE ? keys : writes + "; " + keys)

@@ -2,6 +2,7 @@ package dev.quorate.cluster.advice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,5 +21,14 @@ class LossTest {
 
         assertThat(loss.text("etcd2")).isEqualTo(text);
         assertThat(loss.writes()).isTrue();
+    }
+
+    @Test
+    void aRowOfAPlanDoesNotRepeatItsLabel() {
+        Loss loss = Loss.of(Loss.Kind.OTHER_MEMBERS).with(Loss.V2.LOST_UNLESS_IN_PLACE);
+
+        assertThat(loss.subject("etcd2"))
+                .isEqualTo(
+                        "writes that only the other members have; all keys of the v2 API (to keep them, add --in-place etcd2)");
     }
 }
