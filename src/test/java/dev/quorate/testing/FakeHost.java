@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,7 @@ public final class FakeHost implements Host {
     private final List<String> logTail = new ArrayList<>();
     private final List<Path> changedSinceStart = new ArrayList<>();
     private final List<String> changes = new ArrayList<>();
+    private Supplier<ServiceStatus.State> starts = () -> ServiceStatus.State.RUNNING;
     private HostFacts facts = new HostFacts("Linux", "x86_64", "debian 12", "operator");
 
     private record Entry(byte @Nullable [] content, FileAccess access) {}
@@ -106,6 +108,12 @@ public final class FakeHost implements Host {
     /** A service that has died and that systemd will start again. */
     public FakeHost withPendingRestart(String service) {
         statuses.put(service, new ServiceStatus(ServiceStatus.State.DEAD, Optional.empty(), true));
+        return this;
+    }
+
+    /** {@code outcome} returns the state of a service after its start, or throws. */
+    public FakeHost starting(Supplier<ServiceStatus.State> outcome) {
+        starts = outcome;
         return this;
     }
 
@@ -284,7 +292,7 @@ public final class FakeHost implements Host {
 
         @Override
         public void start(String service) {
-            become("start", service, ServiceStatus.State.RUNNING);
+            become("start", service, starts.get());
         }
 
         @Override

@@ -15,6 +15,7 @@ import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.ExcludedMember;
+import dev.quorate.cluster.identity.RecordCopies;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.format.datadir.DataDirectory;
@@ -169,6 +170,25 @@ class FenceMemberTest {
         assertThat(node.status().alive()).isFalse();
     }
 
+    @Test
+    void anOldMemberThatWasStartedByHandIsNotFenced() throws Exception {
+        var member = new ExcludedMember("c", "10.0.0.3", URL, OLD_CLUSTER, 3);
+        var record = new ClusterRecord(
+                0xc2, "token", Instant.EPOCH, Instant.EPOCH, 9, Map.of(1L, "a"), List.of(OLD_CLUSTER), List.of(member));
+        Node node =
+                TestNode.on(new FakeHost("c").answeringBeginning("systemctl", "disabled\n"), Path.of("/var/lib/etcd"));
+        RecordCopies.write(record, List.of(node));
+        var fence = new FenceMember(member, node, this::etcd, () -> Optional.of(record));
+        assertThat(fence.inspect()).isEqualTo(StepState.done("fenced"));
+
+        port.answering(URL, 3, 0, 9);
+
+        assertThat(fence.inspect())
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("still responds");
+    }
+
     private static Optional<DataDirectory> dataOf(long cluster) {
         var log = new MemberLog(
                 3,
@@ -195,6 +215,13 @@ class FenceMemberTest {
                 (Host) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Host.class}, (_, _, _) -> {
                     throw new OperatorException(ofHost);
                 });
+        return new FenceMember(
+                        member, TestNode.on(host, Path.of("/var/lib/etcd")), this::etcd, () -> Optional.of(record))
+                .knowing(_ -> atNewAddress)
+                .inspect();
+    }
+
+    private RunningCluster etcd() {
         EtcdSettings settings = new EtcdSettings(
                 List.of(new Endpoint(URL)),
                 EtcdSettings.Tls.NONE,
@@ -202,10 +229,6 @@ class FenceMemberTest {
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
         Polling polling = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
-        var etcd = new RunningCluster("test", clients, settings, polling);
-        return new FenceMember(
-                        member, TestNode.on(host, Path.of("/var/lib/etcd")), () -> etcd, () -> Optional.of(record))
-                .knowing(_ -> atNewAddress)
-                .inspect();
+        return new RunningCluster("test", clients, settings, polling);
     }
 }

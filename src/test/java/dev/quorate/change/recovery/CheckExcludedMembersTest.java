@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.reading.ReadScope;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.node.RunningCluster;
@@ -45,6 +48,18 @@ class CheckExcludedMembersTest {
 
         members.answering(B, 2, 0, 9).answering(C, 3, 0, 9);
         assertThat(step("b", "c").inspect()).isInstanceOf(StepState.Done.class);
+    }
+
+    @Test
+    void refusesToLeaveOutAMajorityThatListensButRefusesTheHandshake() throws Exception {
+        members.answering(B, 2, 2, 9)
+                .answering(C, 3, 2, 9)
+                .refusingLogins(new Failure("bad certificate", Hint.NONE, ExitCode.BAD_CONNECTION, Refusal.TLS_FAILED));
+
+        assertThat(step("b", "c").inspect())
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("accept connections", "bad certificate");
     }
 
     @Test

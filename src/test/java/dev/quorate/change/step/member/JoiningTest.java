@@ -10,6 +10,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.membership.JoiningMember;
+import dev.quorate.cluster.membership.UnmanagedMember;
 import dev.quorate.cluster.start.StorageProblem;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
@@ -291,6 +292,21 @@ class JoiningTest {
                         .initialCluster(cluster.membership().list(false).members()))
                 .isEqualTo("etcd1=http://peer1:2380,etcd2=http://peer2:2380,etcd3=http://peer3:2380,"
                         + "ab=https://10.0.0.7:2380,etcd4=https://10.0.0.4:2380");
+    }
+
+    @Test
+    void aMemberIsNotRemovedIfTooFewOthersCanBeReachedToCountTheirVotes() throws Exception {
+        FakeCluster partlyHidden = new FakeCluster("http://e1")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .member(3, "etcd3", "http://e3")
+                .answering("http://e1", 1, 1, 100);
+        var leaving = new UnmanagedMember("etcd3", List.of(), false, member -> member.id() == 3);
+
+        assertThat(new RemoveMember(leaving, LivingMembers.living(partlyHidden)).inspect())
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("too few members can be reached");
     }
 
     @Test

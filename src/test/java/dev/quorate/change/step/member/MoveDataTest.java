@@ -13,6 +13,7 @@ import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ServiceSpec;
+import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
@@ -80,12 +81,47 @@ class MoveDataTest {
                         "free up disk space there, or choose a different data-directory"));
     }
 
+    @Test
+    void refusesToMoveTheWriteAheadLog() throws Exception {
+        withData(FORMER);
+        Node moved = TestNode.on(host, node(WANTED).settings().with(Setting.WAL_DIR, Path.of("/fast/wal")));
+
+        assertThat(step(moved, LivingMembers.three()).inspect())
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("wal-dir");
+    }
+
+    @Test
+    void refusesAMemberThatHasDataInNeitherDirectory() throws Exception {
+        assertThat(step().inspect())
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("member replace etcd1");
+    }
+
+    @Test
+    void refusesAMoveThatWouldCostTheQuorum() throws Exception {
+        withData(FORMER);
+        host.withService("etcd.service", State.RUNNING);
+        FakeCluster degraded = LivingMembers.three().answering("http://e3", 3, 0, 100);
+
+        assertThat(step(node(WANTED), degraded).inspect())
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("quorum", "--allow-outage");
+    }
+
     private void withData(Path directory) {
         host.withDirectory(directory.resolve("member"), FileAccess.PRIVATE_DIRECTORY);
     }
 
     private Step step() {
-        return new MoveData(node(FORMER), node(WANTED), LivingMembers.living(LivingMembers.three()), false, "now");
+        return step(node(WANTED), LivingMembers.three());
+    }
+
+    private Step step(Node moved, FakeCluster cluster) {
+        return new MoveData(node(FORMER), moved, LivingMembers.living(cluster), false, "now");
     }
 
     private Node node(Path data) {

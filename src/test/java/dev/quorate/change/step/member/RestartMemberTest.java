@@ -10,6 +10,7 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
+import dev.quorate.change.rolling.SwitchMember;
 import dev.quorate.cluster.binary.InstalledEtcd;
 import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
@@ -39,6 +40,7 @@ import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -118,6 +120,64 @@ class RestartMemberTest {
                 new JoiningMember(node("etcd1")), living(threeLedBy(2).withoutPermissions()));
 
         assertThat(removal.inspect()).asString().contains("Blocked", "change the members");
+    }
+
+    @Test
+    void refusesToRestartAProcessThatIsNotInTheMemberList() throws Exception {
+        owing.add("etcd4");
+
+        assertThat(restart("etcd4", threeLedBy(2)).inspect())
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("not a member");
+    }
+
+    @Test
+    void failsWithTheLogOfAMemberThatExitsAfterItsRestart() {
+        owing.add("etcd1");
+        host.starting(() -> State.DEAD).withLog("panic: no room");
+
+        assertThatThrownBy(restart("etcd1", threeLedBy(2))::apply).hasMessageContainingAll("exited", "no room");
+    }
+
+    @Test
+    void aSecondRestartFailsIfTheMemberStillHasNoLeader() {
+        RestartMember step = restart("etcd1", threeLedBy(2).answering("http://e1", 1, 0, 100));
+
+        assertThatThrownBy(step::again).hasMessageContaining("did not rejoin");
+    }
+
+    @Test
+    void aSwitchDoesNotRestartTheMemberIfAFileIsRefusedBeforeItIsWritten() {
+        assertSwitchIsRefused(StepState.blocked("no room", "free some"));
+    }
+
+    @Test
+    void aSwitchDoesNotRestartTheMemberIfAFileIsRefusedAfterItIsWritten() {
+        assertSwitchIsRefused(StepState.needed("old"), StepState.blocked("no room", "free some"));
+    }
+
+    private void assertSwitchIsRefused(StepState... inspections) {
+        owing.add("etcd1");
+        Iterator<StepState> states = List.of(inspections).iterator();
+        Step file = new Step() {
+            @Override
+            public StepLabel label() {
+                return new StepLabel("write file", "etcd1");
+            }
+
+            @Override
+            public StepState inspect() {
+                return states.next();
+            }
+
+            @Override
+            public void apply() {}
+        };
+        var step = new SwitchMember("move member", "etcd1", List.of(file), restart("etcd1", threeLedBy(2)));
+
+        assertThatThrownBy(step::apply).hasMessage("no room");
+        assertThat(host.changes()).isEmpty();
     }
 
     private StepState withoutPermissions(String version, LoginCheck login) throws InterruptedException {
@@ -380,7 +440,7 @@ class RestartMemberTest {
                 .answering("http://e3", 3, leader, 100);
     }
 
-    private Step restart(String member, FakeCluster cluster) {
+    private RestartMember restart(String member, FakeCluster cluster) {
         return new RestartMember(
                 node(member), List.of(cause(member)), living(cluster), ExpectedVotes.NONE, RestartRules.DEFAULT);
     }

@@ -1,6 +1,7 @@
 package dev.quorate.change.step.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
@@ -49,6 +50,16 @@ class StartMemberTest {
 
         assertThat(step.inspect()).isEqualTo(StepState.needed("stopped; " + note));
         assertThat(step.notes()).containsExactly(note);
+    }
+
+    @Test
+    void failsIfTheServiceCannotBeStarted() {
+        var trial = new GuardTrial();
+        trial.machine().starting(() -> {
+            throw OperatorException.of(ExitCode.ERROR, "the unit is masked");
+        });
+
+        assertThatThrownBy(StartMember.withNewData(trial.node())::apply).hasMessageContaining("masked");
     }
 
     @Test
