@@ -75,11 +75,16 @@ stop() {
             mv "$file" "$stopped/"
         done
     done
-    # The kubelet may have been about to start one.
-    for _ in 1 2; do
-        # shellcheck disable=SC2046 # numbers
-        end 2 $(processes_of "$stopped")
-        sleep 0.5
+    # Without etcd they crash, so the kubelet may be starting one just now.
+    quiet=0 ended=0
+    while [ $quiet -lt 8 ]; do
+        sleep 0.25
+        quiet=$((quiet + 1)) running=$(processes_of "$stopped")
+        [ -n "$running" ] || continue
+        [ $ended -lt 10 ] || { echo "the pods keep running, although their manifests were moved to $stopped" >&2 && exit 1; }
+        # shellcheck disable=SC2086 # numbers
+        end 2 $running
+        quiet=0 ended=$((ended + 1))
     done
 }
 
