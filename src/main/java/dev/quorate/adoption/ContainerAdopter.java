@@ -91,7 +91,9 @@ record ContainerAdopter(Function<NodeSpec, Host> hosts, Optional<String> wanted,
     }
 
     private List<FoundContainer> search(NodeSpec node) throws InterruptedException {
-        HostContainers containers = HostContainers.on(hosts.apply(node));
+        Host host = hosts.apply(node);
+        new InstallationSurvey(host).ofFirstContact(wanted.orElse(ServiceSpec.DEFAULT.name()));
+        HostContainers containers = HostContainers.on(host);
         return containers.members().stream()
                 .map(member -> new FoundContainer(node, member, containers.hasNativeEtcd()))
                 .toList();

@@ -153,6 +153,10 @@ record FoundMember(
         return options().path(Setting.DATA_DIR).orElseThrow();
     }
 
+    Path logDirectory() {
+        return path(Setting.WAL_DIR).orElse(dataDirectory().resolve("member/wal"));
+    }
+
     /** Its options, with the data directory filled in and with absolute paths. */
     NodeSettings options() {
         NodeSettings written = found.settings();

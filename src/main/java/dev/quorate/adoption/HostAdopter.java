@@ -431,9 +431,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
     }
 
     private static Optional<StoredIdentity> data(Host host, FoundMember member) throws InterruptedException {
-        Path directory = member.dataDirectory();
-        return DataDirectories.on(host)
-                .identity(directory, member.path(Setting.WAL_DIR).orElse(directory.resolve("member/wal")));
+        return DataDirectories.on(host).identity(member.dataDirectory(), member.logDirectory());
     }
 
     private static List<NodeSpec> missing(List<Installed> found) {

@@ -42,6 +42,8 @@ record MemberInspector(Host host, EtcdVersion version) {
     static final List<Path> MANIFESTS =
             List.of(ServiceSpec.STATIC_PODS.file(), Path.of("/etc/kubernetes/etcd.yaml.stopped"));
 
+    static final String LOADED_UNITS = "list-units";
+
     private static final long LARGEST_SCRIPT = 64 * 1024;
 
     /** @param unit the unit that starts etcd; searched for if empty */
@@ -61,6 +63,7 @@ record MemberInspector(Host host, EtcdVersion version) {
                 .ofSettings(
                         paths(starter, settings, CERTIFICATES),
                         paths(starter, settings, List.of(Setting.KEY_FILE, Setting.PEER_KEY_FILE)),
+                        new FoundMember(member, starter, settings, Map.of(), FoundHost.NONE).logDirectory(),
                         () -> surroundings(starter, settings));
         return new FoundMember(
                 member,
@@ -243,7 +246,7 @@ record MemberInspector(Host host, EtcdVersion version) {
     /** A unit that is down next to a manifest is left from a package. */
     private Optional<FoundUnit> unitCalledEtcd() throws InterruptedException {
         // systemd has not loaded a unit that is stopped and disabled
-        for (String listing : List.of("list-units", "list-unit-files")) {
+        for (String listing : List.of(LOADED_UNITS, "list-unit-files")) {
             Optional<String> unit = firstOf(listing);
             if (unit.isPresent()) {
                 boolean left = !host.files().stats(MANIFESTS).isEmpty()
@@ -256,8 +259,7 @@ record MemberInspector(Host host, EtcdVersion version) {
 
     /** list-unit-files fails without a message if nothing matches, and both fail on a host that does not run systemd. */
     private Optional<String> firstOf(String listing) throws InterruptedException {
-        CommandResult listed = host.run(ShellCommand.reads(
-                "systemctl", listing, "--type=service", "--all", "--plain", "--no-legend", "--no-pager", "etcd*"));
+        CommandResult listed = listUnits(host, listing);
         if (!listed.succeeded()
                 && !listed.errorText().isBlank()
                 && host.files().stat(Path.of("/run/systemd/system")).isPresent()) {
@@ -271,6 +273,11 @@ record MemberInspector(Host host, EtcdVersion version) {
                         .thenComparing(line -> !line.startsWith("etcd.service")))
                 .map(line -> line.substring(0, line.indexOf(' ')))
                 .findFirst();
+    }
+
+    static CommandResult listUnits(Host host, String listing) throws InterruptedException {
+        return host.run(ShellCommand.reads(
+                "systemctl", listing, "--type=service", "--all", "--plain", "--no-legend", "--no-pager", "etcd*"));
     }
 
     /** The unit with the files that it names. */

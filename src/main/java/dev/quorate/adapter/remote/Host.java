@@ -1,9 +1,11 @@
 package dev.quorate.adapter.remote;
 
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.concurrent.Survey;
 import dev.quorate.base.time.Sleeper;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
@@ -66,6 +68,15 @@ public interface Host {
      * @throws dev.quorate.base.failure.OperatorException only if the login fails
      */
     default void survey(List<Pending.Work<?>> queries) throws InterruptedException {}
+
+    /** A {@link #survey(List)} with one query for each of {@code items}. */
+    default <T> void survey(Collection<T> items, ParallelWork.Work<T, ?> query) throws InterruptedException {
+        if (items.size() > 1) {
+            survey(items.stream()
+                    .<Pending.Work<?>>map(item -> () -> query.on(item))
+                    .toList());
+        }
+    }
 
     /** This host for a diagnosis or a dry run, which may refuse a look that could do harm. */
     default Host forInspection() {

@@ -2,6 +2,7 @@ package dev.quorate.adapter.remote;
 
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.concurrent.Pending;
+import dev.quorate.base.concurrent.Survey;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.reading.ReadScope;
 import java.time.Duration;
@@ -20,6 +21,7 @@ public final class QueuedRead {
     private final ShellCommand command;
     private final long asked = ReadScope.now();
     private final CompletableFuture<Optional<CommandResult>> result = new CompletableFuture<>();
+    private final Optional<Survey> survey = Survey.current();
     private volatile long progressed = asked;
     private volatile boolean begun;
     private volatile boolean quick;
@@ -34,6 +36,11 @@ public final class QueuedRead {
 
     long asked() {
         return asked;
+    }
+
+    /** Whether other reads are about to join this one. */
+    public boolean expectsMore() {
+        return survey.filter(Survey::isComputing).isPresent();
     }
 
     /** A read before this one has ended. */

@@ -46,12 +46,12 @@ public record RestoreTool(Path path, EtcdVersion version) {
     }
 
     private static Optional<RestoreTool> at(Path path, Host host) throws InterruptedException {
+        ShellCommand ask = ShellCommand.reads("env", "ETCDCTL_API=3", path, "version");
+        host.survey(List.of(() -> host.files().exists(path), () -> host.run(ask)));
         if (!host.files().exists(path)) {
             return Optional.empty();
         }
-        String printed = host.run(ShellCommand.reads("env", "ETCDCTL_API=3", path, "version"))
-                .text();
-        Matcher version = VERSION.matcher(printed);
+        Matcher version = VERSION.matcher(host.run(ask).text());
         return version.find()
                 ? EtcdVersion.parse(version.group(1)).map(number -> new RestoreTool(path, number))
                 : Optional.empty();

@@ -1,7 +1,10 @@
 package dev.quorate.base.concurrent;
 
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** A result that another thread may compute while the caller does something else. Closing it interrupts work that still runs. */
 public final class Pending<T> implements AutoCloseable {
@@ -34,6 +37,17 @@ public final class Pending<T> implements AutoCloseable {
             return task.get();
         } catch (ExecutionException e) {
             throw ParallelWork.failure(e);
+        }
+    }
+
+    /** Waits at most {@code limit} for work that was started in advance, and throws what it has thrown by then. */
+    void await(Duration limit) throws InterruptedException {
+        try {
+            task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw ParallelWork.failure(e);
+        } catch (TimeoutException _) {
+            return;
         }
     }
 

@@ -152,7 +152,8 @@ final class RestoreStages {
 
     /** The stages after which the data of a member can be read: it must be stopped, and nothing that is needed later may be missing. */
     List<Stage> stopForReading() {
-        return List.of(Stage.parallel(staged, data -> new ProvideRestoreTools(data, tools)), stopMembers());
+        Stage provide = Stage.parallel(staged, data -> new ProvideRestoreTools(data, tools));
+        return List.of(provide.independentIf(cluster.isDistant()), stopMembers());
     }
 
     /** The member that starts alone, if one does. */
@@ -202,7 +203,7 @@ final class RestoreStages {
                         preparation.checkAuthority())),
                 List.of(
                         Stage.of(new RecordRecovery(record, recovery.snapshot(), cluster)),
-                        findClients(),
+                        findClients().independentIf(cluster.isDistant()),
                         stages.importAuthority()),
                 preparation.here(),
                 preparation.onHostsForRepair(),

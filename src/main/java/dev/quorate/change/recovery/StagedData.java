@@ -159,8 +159,8 @@ final class StagedData {
 
     /** Asks a distant host at once for all that a swap and its guards need. */
     void survey() throws InterruptedException {
-        List<Pending.Work<?>> queries = new ArrayList<>(
-                List.of(node::status, this::progress, this::parked, () -> files().exists(receipt(PARKED))));
+        List<Pending.Work<?>> queries = new ArrayList<>(List.of(
+                node::status, this::progress, this::parked, this::hasRemains, () -> files().exists(receipt(PARKED))));
         for (MemberStorage directory : directories()) {
             queries.add(directory::clearing);
             queries.add(() -> directory.fillingFrom(restored(directory)));

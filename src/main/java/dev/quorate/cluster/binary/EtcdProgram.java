@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,6 +20,7 @@ public final class EtcdProgram {
 
     /** The version of the etcd at {@code path}; empty if there is no etcd that runs. */
     public static Optional<EtcdVersion> versionAt(Host host, Path path) throws InterruptedException {
+        host.survey(List.of(() -> host.files().exists(path), () -> versionOfPresent(host, path)));
         return host.files().exists(path) ? versionOfPresent(host, path) : Optional.empty();
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.cluster.definition;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.HostQueries;
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
@@ -50,17 +51,19 @@ public record MemberSources(NodeLayout layout, MemberTexts texts, Map<Path, Char
 
     public static MemberSources of(NodeLayout layout) throws InterruptedException {
         ServiceSpec service = layout.spec().service();
-        List<String> listed = layout.host()
-                .run(LIST.reads(service.unit(), service.additions()))
-                .orThrow()
-                .lines();
+        Host host = layout.host();
+        ShellCommand list = LIST.reads(service.unit(), service.additions());
+        host.survey(List.of(
+                () -> host.run(list),
+                () -> read(host, service.file()),
+                () -> read(host, layout.node().configuration().file())));
+        List<String> listed = host.run(list).orThrow().lines();
         List<Path> unitFiles = new ArrayList<>(List.of(service.file()));
         unitFiles.addAll(dropIns(listed.subList(1, listed.size())));
         var name = new UnitName(service.name(), Optional.of(listed.getFirst()));
-        var sources = new MemberSources(layout, new MemberTexts(name, unitFiles, Map.of()), Map.of(), Set.of());
-        for (Path file : unitFiles) {
-            sources = sources.reading(file);
-        }
+        MemberSources sources = new MemberSources(
+                        layout, new MemberTexts(name, unitFiles, Map.of()), Map.of(), Set.of())
+                .readingAll(unitFiles);
         if (sources.texts.text(service.file()).isEmpty()) {
             Map<Path, Charset> others = new LinkedHashMap<>(sources.charsets);
             others.remove(service.file());
@@ -88,16 +91,30 @@ public record MemberSources(NodeLayout layout, MemberTexts texts, Map<Path, Char
             // A file that is not read yet may supply what is missing. If none does, the step that uses the texts
             // reports it.
         }
-        MemberSources more = new MemberSources(layout, texts, charsets, all);
-        for (Path file : all) {
-            more = named.contains(file) ? more : more.reading(file);
+        List<Path> unread = all.stream().filter(file -> !named.contains(file)).toList();
+        return unread.isEmpty()
+                ? this
+                : new MemberSources(layout, texts, charsets, all)
+                        .readingAll(unread)
+                        .withNamedFiles();
+    }
+
+    private MemberSources readingAll(List<Path> files) throws InterruptedException {
+        layout.host().survey(files, file -> read(layout.host(), file));
+        MemberSources more = this;
+        for (Path file : files) {
+            more = more.reading(file);
         }
-        return all.equals(named) ? this : more.withNamedFiles();
+        return more;
+    }
+
+    private static CommandResult read(Host host, Path file) throws InterruptedException {
+        return host.run(READ.reads(file).called("read " + file));
     }
 
     /** These sources with {@code file}, if it is a text file on the host. */
     public MemberSources reading(Path file) throws InterruptedException {
-        CommandResult result = layout.host().run(READ.reads(file).called("read " + file));
+        CommandResult result = read(layout.host(), file);
         if (result.status() == NO_TEXT) {
             return this;
         }

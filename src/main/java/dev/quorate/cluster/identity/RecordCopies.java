@@ -64,7 +64,11 @@ public record RecordCopies(Optional<ClusterRecord> here, Map<String, ClusterReco
 
     /** The directory on a member's host that has nothing but the record. */
     public static Path directory(Node node) {
-        return node.runtime().site().recordRoot(node.host()).resolve("var/lib/quorate-" + node.service());
+        return directory(node.runtime().site().recordRoot(node.host()), node.service());
+    }
+
+    public static Path directory(Path root, String service) {
+        return root.resolve("var/lib/quorate-" + service);
     }
 
     public static Path file(Node node) {

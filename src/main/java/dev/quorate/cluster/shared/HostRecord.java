@@ -1,5 +1,7 @@
 package dev.quorate.cluster.shared;
 
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -36,6 +38,7 @@ public record HostRecord(
     private static final Duration LIMIT = Duration.ofSeconds(15);
     private static final Pattern CHANGED = Pattern.compile("(?m)^changed (\\d{1,10}) (/\\P{C}*)$");
 
+    private static final String FILE_NAME = "shared";
     private static final String REMOVED = "removed ";
 
     public enum State {
@@ -63,15 +66,23 @@ public record HostRecord(
     }
 
     private static Path file(Node node) {
-        return RecordCopies.directory(node).resolve("shared");
+        return RecordCopies.directory(node).resolve(FILE_NAME);
+    }
+
+    /** What {@link #read} will ask for, before more is known of a member than its systemd {@code service}. */
+    public static String textOn(Host host, String service) throws InterruptedException {
+        return host.output(reading(RecordCopies.directory(host.root(), service).resolve(FILE_NAME)));
+    }
+
+    private static ShellCommand reading(Path file) {
+        return READ.reads("read", file, SharedRecordText.MAX_BYTES + 1).within(LIMIT);
     }
 
     /** @param parser returns nothing for a text that cannot be used */
     static HostRecord read(Node node, Function<String, Optional<SharedRecord>> parser) throws InterruptedException {
         String output;
         try {
-            output = node.output(READ.reads("read", file(node), SharedRecordText.MAX_BYTES + 1)
-                    .within(LIMIT));
+            output = node.output(reading(file(node)));
         } catch (OperatorException e) {
             Tolerated.failure("read the shared record on " + node.name(), e);
             boolean absent = e.failure().exitCode() == ExitCode.BAD_CONNECTION

@@ -2,6 +2,7 @@ package dev.quorate.cluster.shared;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
@@ -105,15 +106,18 @@ public record MemberLogin(ClusterSpec spec, Path directory) {
                         && host.files().stat(ofKubeadm.key()).isPresent()
                 ? ofKubeadm
                 : files.forLogin(member).orElseThrow();
+        List<byte[]> contents =
+                ParallelWork.onHosts(List.of(files.authority(), own.certificate(), own.key()), host.files()::read);
+        var copies = new ClusterDirectory(directory);
         return new EtcdSettings.Tls(
-                copy(host, files.authority(), new ClusterDirectory(directory).memberAuthority()),
-                copy(host, own.certificate(), new ClusterDirectory(directory).memberCertificate()),
-                copy(host, own.key(), new ClusterDirectory(directory).memberKey()),
+                write(copies.memberAuthority(), contents.get(0)),
+                write(copies.memberCertificate(), contents.get(1)),
+                write(copies.memberKey(), contents.get(2)),
                 false);
     }
 
-    private Optional<Path> copy(Host host, Path file, Path copy) throws IOException, InterruptedException {
-        AtomicFile.write(copy, new String(host.files().read(file), StandardCharsets.UTF_8));
+    private static Optional<Path> write(Path copy, byte[] content) throws IOException {
+        AtomicFile.write(copy, new String(content, StandardCharsets.UTF_8));
         return Optional.of(copy);
     }
 }

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 /** The TCP ports a host listens on, read from its kernel ({@code proc(5)}: {@code /proc/net/tcp}) without any tool. */
 public final class Listeners {
 
+    private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
     private static final String LISTENING = "0A";
     private static final int INODE = 9;
 
@@ -65,8 +66,9 @@ public final class Listeners {
     public static Listeners of(Host host) throws InterruptedException {
         List<Listener> listeners = new ArrayList<>();
         List<Listener> callers = new ArrayList<>();
-        for (String table : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
-            Optional<PresentFile> found = host.files().present(Path.of(table));
+        host.survey(TABLES, host.files()::present);
+        for (Path table : TABLES) {
+            Optional<PresentFile> found = host.files().present(table);
             found.ifPresent(file -> new String(file.content(), StandardCharsets.US_ASCII)
                     .lines()
                     .skip(1)

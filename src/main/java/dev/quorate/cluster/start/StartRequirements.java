@@ -2,6 +2,7 @@ package dev.quorate.cluster.start;
 
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.reading.ReadScope;
@@ -58,13 +59,29 @@ public record StartRequirements(Node node) {
         }
     }
 
+    /** Reads together what {@link #check} asks about the member's process and files. Returns this. */
+    public StartRequirements survey(boolean installed) throws InterruptedException {
+        long pid = pid(node.status());
+        List<Pending.Work<?>> queries = new ArrayList<>();
+        if (storage().isEmpty()) {
+            queries.add(() -> testFiles(pid, installed));
+        }
+        if (pid > 0) {
+            queries.add(() -> ConnectionLimit.check(node.host(), pid));
+        }
+        node.host().survey(queries);
+        return this;
+    }
+
+    private Result testFiles(long pid, boolean installed) throws InterruptedException {
+        return test(pid, node.dataDirectory(), node.logDirectory(), queries(installed));
+    }
+
     private Result checkOnce(boolean installed) throws InterruptedException {
         ServiceStatus before = node.status();
         List<HostFact> obstacles = new ArrayList<>(storage());
         // Permissions say nothing on a disk that is missing or read-only.
-        Result files = obstacles.isEmpty()
-                ? test(pid(before), node.dataDirectory(), node.logDirectory(), queries(installed))
-                : new Result(List.of(), List.of());
+        Result files = obstacles.isEmpty() ? testFiles(pid(before), installed) : new Result(List.of(), List.of());
         obstacles.addAll(files.obstacles());
         if (!before.alive()) {
             obstacles.addAll(ports());

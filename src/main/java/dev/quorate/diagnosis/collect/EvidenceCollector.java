@@ -34,6 +34,7 @@ import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.PastData;
+import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.evidence.SiteEvidence;
 import dev.quorate.diagnosis.load.LoadEvidence;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
@@ -57,6 +58,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -122,8 +124,8 @@ public record EvidenceCollector(
         try (Hosts open = hosts.open(cluster.spec())) {
             List<NodeLayout> layouts = cluster.layouts(member -> new ReadOnlyHost(open.of(member)));
             try (var asked = HostAnswers.ask(layouts, working, layout -> HostEvidence.of(layout, clock));
-                    var settings = HostAnswers.ask(
-                            layouts, working, layout -> SettingsProbe.onHost(MemberSurvey.ofSettings(layout)))) {
+                    var _ = HostAnswers.ask(layouts, working, MemberSurvey::of);
+                    var settings = HostAnswers.ask(layouts, working, SettingsProbe::onHost)) {
                 readings.beginOnHosts(layouts, asked);
                 EndpointAnswers endpoints = assessed.unknown().isPresent()
                                 && assessed.client().isEmpty()
@@ -133,11 +135,13 @@ public record EvidenceCollector(
                 readings.beginAfter(endpoints);
                 Map<String, HostReply<HostEvidence>> found = await(asked, assessed, endpoints, layouts);
                 List<NodeLayout> answering = readable(found, layouts);
-                var compared = SettingsProbe.of(
-                        assessed, endpoints, layouts, settings.of(answering, MemberRuntime.SSH_TIMEOUT));
-                ClusterEvidence evidence = closerLook(assessed, endpoints, layouts, found, compared);
-                readings.awaitHosts(depth.routine() ? layouts : answering);
-                return new Collected(endpoints, evidence);
+                try (var _ = HostAnswers.ask(broken(endpoints, answering), working, MemberSurvey::ofBroken)) {
+                    var compared = SettingsProbe.of(
+                            assessed, endpoints, layouts, settings.of(answering, MemberRuntime.SSH_TIMEOUT));
+                    ClusterEvidence evidence = closerLook(assessed, endpoints, layouts, found, compared);
+                    readings.awaitHosts(depth.routine() ? layouts : answering);
+                    return new Collected(endpoints, evidence);
+                }
             }
         }
     }
@@ -155,6 +159,13 @@ public record EvidenceCollector(
                 .toList();
     }
 
+    /** A member that has not noticed the loss of the quorum yet looks healthy, and may have the only data. */
+    private static List<NodeLayout> broken(EndpointAnswers endpoints, List<NodeLayout> answering) {
+        return answering.stream()
+                .filter(layout -> !endpoints.quorum() || !serves(endpoints, layout) || mayBeAlone(endpoints, layout))
+                .toList();
+    }
+
     private ClusterEvidence closerLook(
             AssessedCluster assessed,
             EndpointAnswers endpoints,
@@ -165,12 +176,8 @@ public record EvidenceCollector(
         List<NodeLayout> answering = readable(found, layouts);
         OperationRunner operations = sources.operations().get();
         var files = new MemberFilesProbe(assessed, endpoints, answering, clock);
-        // A member that has not noticed the loss of the quorum yet looks healthy, and may have the only data.
-        List<NodeLayout> broken = answering.stream()
-                .filter(layout -> !endpoints.quorum() || !serves(endpoints, layout) || mayBeAlone(endpoints, layout))
-                .toList();
-        try (var _ = HostAnswers.ask(answering, working, layout -> MemberSurvey.of(layout, broken.contains(layout)));
-                var load = Pending.of(true, () -> endpoints.load(assessed, answering, compared, clock));
+        List<NodeLayout> broken = broken(endpoints, answering);
+        try (var load = Pending.of(true, () -> endpoints.load(assessed, answering, compared, clock));
                 var unfinished = Pending.of(
                         true,
                         () -> operations.access().unfinished(assessed.known().orElseThrow(), answering));
@@ -209,21 +216,21 @@ public record EvidenceCollector(
                 .filter(layout -> answer(found, layout).value().isPresent())
                 .toList();
         Optional<UnfinishedRecovery> recovery = recoveries.find(cluster, known);
-        return new SiteEvidence(
-                ClusterHistory.of(cluster, assessed.unknown().isEmpty(), layouts, answering),
-                recovery,
-                new KubernetesProbe(clock, working).of(cluster.spec(), answering),
-                PeerProbes.between(
-                        answering,
-                        cluster.hasNewAddresses() ? List.of() : members,
-                        name -> assessed.client().isEmpty()
-                                || endpoints.hides(name)
-                                || answersThroughHost(assessed, endpoints, name),
-                        working),
-                new RunProbe(clock, working, MissingDisks.of(cluster.clusterDirectory()))
-                        .of(cluster.spec(), layouts, endpoints, found, members),
-                V2Loss.of(layouts, answering),
-                served(endpoints, known));
+        List<MemberEvidence> listed = cluster.hasNewAddresses() ? List.of() : members;
+        Predicate<String> unanswering = name ->
+                assessed.client().isEmpty() || endpoints.hides(name) || answersThroughHost(assessed, endpoints, name);
+        try (var network = Pending.of(true, () -> PeerProbes.between(answering, listed, unanswering, working))) {
+            RunEvidence run = new RunProbe(clock, working, MissingDisks.of(cluster.clusterDirectory()))
+                    .of(cluster.spec(), layouts, endpoints, found, members);
+            return new SiteEvidence(
+                    ClusterHistory.of(cluster, assessed.unknown().isEmpty(), layouts, answering),
+                    recovery,
+                    new KubernetesProbe(clock, working).of(cluster.spec(), answering),
+                    network.get(),
+                    run,
+                    V2Loss.of(layouts, answering),
+                    served(endpoints, known));
+        }
     }
 
     private Map<String, Integrity> served(EndpointAnswers endpoints, List<NodeLayout> answering)

@@ -9,8 +9,10 @@ import dev.quorate.cluster.identity.RecordCopies;
 import dev.quorate.cluster.log.RecentErrors;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.shared.HostRecords;
 import dev.quorate.cluster.start.CertificatesInUse;
 import dev.quorate.cluster.start.Listeners;
+import dev.quorate.cluster.start.StartRequirements;
 import dev.quorate.cluster.start.StorageProblem;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
 import dev.quorate.model.spec.PortSettings;
@@ -24,15 +26,20 @@ final class MemberSurvey {
 
     private MemberSurvey() {}
 
-    /** The first round: the service, and the files that the cluster file names. Returns the member. */
-    static NodeLayout ofSettings(NodeLayout layout) throws InterruptedException {
+    /** What every diagnosis needs: the service, its log, and the files that the cluster file names. Returns the member. */
+    static NodeLayout of(NodeLayout layout) throws InterruptedException {
         Node node = layout.node();
         List<Pending.Work<?>> queries = new ArrayList<>(List.of(
                 node::status,
                 new ReachHost(node.host())::inspect,
                 () -> layout.runtime().definitions().texts(layout),
                 () -> layout.runtime().definitions().risks(layout),
-                () -> ExternalManagement.of(layout, Optional.empty())));
+                () -> ExternalManagement.of(layout, Optional.empty()),
+                () -> RecordCopies.on(node),
+                () -> HostRecords.read(layout.spec(), List.of(layout)),
+                () -> ApiServers.stoppedOn(layout),
+                () -> StorageProblem.of(node),
+                () -> node.services().logTail(node.service(), RecentErrors.LINES)));
         for (PortSettings port : List.of(PortSettings.CLIENTS, PortSettings.PEERS)) {
             Stream.of(port.authority(), port.certificate())
                     .flatMap(setting -> node.settings().path(setting).stream())
@@ -45,27 +52,8 @@ final class MemberSurvey {
         return layout;
     }
 
-    /**
-     * The second round.
-     *
-     * @param broken whether the member's files are examined
-     * @return the member
-     */
-    static NodeLayout of(NodeLayout layout, boolean broken) throws InterruptedException {
-        Node node = layout.node();
-        List<Pending.Work<?>> queries = new ArrayList<>(List.of(
-                () -> RecordCopies.on(node),
-                () -> ApiServers.stoppedOn(layout),
-                () -> StorageProblem.of(node),
-                () -> node.services().logTail(node.service(), RecentErrors.LINES)));
-        if (broken) {
-            queries.addAll(ofStart(layout));
-        }
-        layout.host().survey(queries);
-        return layout;
-    }
-
-    private static List<Pending.Work<?>> ofStart(NodeLayout layout) throws InterruptedException {
+    /** What is needed in addition for a member that does not serve. Returns the member. */
+    static NodeLayout ofBroken(NodeLayout layout) throws InterruptedException {
         Node node = layout.node();
         List<Pending.Work<?>> queries = new ArrayList<>(List.of(
                 () -> Listeners.of(node.host()),
@@ -73,11 +61,15 @@ final class MemberSurvey {
                 () -> node.programs().version(),
                 () -> node.files().list(node.dataDirectory()),
                 () -> node.files().list(node.data().resolve("snap")),
+                () -> node.files().list(node.logDirectory()),
+                () -> node.files().stat(node.database()),
                 () -> new HostQueries(node.host()).isMountPoint(node.dataDirectory()),
                 () -> ScheduleStatus.of(layout),
-                () -> RunProbe.ofAdoptedUnit(layout)));
+                () -> RunProbe.ofAdoptedUnit(layout),
+                () -> new StartRequirements(node).survey(true)));
         CertificatesInUse.files(node)
                 .forEach(file -> queries.add(() -> node.files().stat(file)));
-        return queries;
+        layout.host().survey(queries);
+        return layout;
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.diagnosis.collect;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.PortState;
 import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.evidence.HostPeerProbe;
 import dev.quorate.diagnosis.evidence.LocalPeerProbe;
@@ -50,8 +51,10 @@ final class PeerProbes {
         if (answering.size() < 2) {
             return PeerNetwork.NONE;
         }
-        PeerNetwork peers = attempts(answering, listedUrls(answering, members), working);
-        return new PeerNetwork(peers.links(), closedClientUrls(answering, unanswering, working));
+        try (var closed = Pending.of(true, () -> closedClientUrls(answering, unanswering, working))) {
+            PeerNetwork peers = attempts(answering, listedUrls(answering, members), working);
+            return new PeerNetwork(peers.links(), closed.get());
+        }
     }
 
     /** Peers connect to the URL in the member list, whatever the settings say. */

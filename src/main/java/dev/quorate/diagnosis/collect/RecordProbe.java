@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.collect;
 
 import dev.quorate.base.job.CommandNotes;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.shared.CopyComparison;
 import dev.quorate.cluster.shared.CopyUpdate;
@@ -29,6 +30,12 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory, S
     private static final int RECENT_CHANGES = 10;
 
     ClusterEvidence collect(AssessedCluster cluster, Depth depth) throws InterruptedException {
+        try (var _ = ReadScope.open()) {
+            return withRecord(cluster, depth);
+        }
+    }
+
+    private ClusterEvidence withRecord(AssessedCluster cluster, Depth depth) throws InterruptedException {
         ClusterEvidence first = collector.of(cluster, depth);
         if (cluster.known().isEmpty()) {
             return first;

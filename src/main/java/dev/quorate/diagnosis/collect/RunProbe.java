@@ -225,6 +225,7 @@ record RunProbe(Clock clock, Clock working, MissingDisks missingDisks) {
             return List.of();
         }
         Node node = layout.node();
+        node.host().survey(List.of(() -> ChangesSinceServing.of(node, texts.get()), () -> StopReasons.of(node)));
         List<HostFact> problems = new ArrayList<>(ChangesSinceServing.of(node, texts.get()));
         problems.addAll(StopReasons.of(node));
         if (node.state() == ServiceStatus.State.DEAD) {

@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.collect;
 
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.cluster.log.LogReason;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.Node;
@@ -36,7 +37,9 @@ record StopReasons(Map<String, String> unit, List<String> log, String mount) {
             "15", "SIGTERM from a process other than systemd");
 
     static List<HostFact> of(Node node) throws InterruptedException {
-        return read(node, node.services().logTail(node.service(), LINES)).problems();
+        Pending.Work<List<String>> log = () -> node.services().logTail(node.service(), LINES);
+        node.host().survey(List.of(log, () -> properties(node), () -> mount(node)));
+        return read(node, log.run()).problems();
     }
 
     /** For a member that serves again. Its host is asked only if {@code log} shows a start that may have come too early. */
@@ -67,13 +70,20 @@ record StopReasons(Map<String, String> unit, List<String> log, String mount) {
     }
 
     private static StopReasons read(Node node, List<String> log) throws InterruptedException {
+        return new StopReasons(properties(node), log, mount(node));
+    }
+
+    private static Map<String, String> properties(Node node) throws InterruptedException {
         List<String> shown = node.run(ShellCommand.reads("systemctl", "show", "-p", PROPERTIES, "--", node.service()))
                 .lines();
-        String mount = node.run(ShellCommand.reads(
+        return ServiceStatus.facts(shown.stream());
+    }
+
+    private static String mount(Node node) throws InterruptedException {
+        return node.run(ShellCommand.reads(
                         "findmnt", "-nfo", "TARGET", "-T", node.dataDirectory().toString()))
                 .text()
                 .strip();
-        return new StopReasons(ServiceStatus.facts(shown.stream()), log, mount);
     }
 
     List<HostFact> problems() {

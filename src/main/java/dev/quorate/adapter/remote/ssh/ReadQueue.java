@@ -22,6 +22,8 @@ final class ReadQueue {
     /** How long a request to a distant host waits for one more read. */
     private static final Duration GATHERING = Duration.ofMillis(4);
 
+    private static final Duration MAX_GATHERING = Duration.ofMillis(100);
+
     private final List<QueuedRead> waiting = new ArrayList<>();
     private int requests;
     private boolean gathering;
@@ -34,7 +36,7 @@ final class ReadQueue {
             gathering = true;
             Daemons.start("ssh reads", () -> {
                 try {
-                    send(gather(runner.isDistant()), runner, elevation);
+                    send(gather(runner), runner, elevation);
                 } finally {
                     finish(runner, elevation);
                 }
@@ -42,10 +44,16 @@ final class ReadQueue {
         }
     }
 
-    private List<QueuedRead> gather(boolean distant) {
+    /** Waiting for the rest of a survey pays only while it takes less time than another request. */
+    private List<QueuedRead> gather(Runner runner) {
+        long begun = System.nanoTime();
+        long limit = Math.min(runner.fastestNanos().get(), MAX_GATHERING.toNanos());
         for (int seen = 0; ; LockSupport.parkNanos(GATHERING.toNanos())) {
             synchronized (this) {
-                if (!distant || seen == waiting.size()) {
+                boolean more = seen < waiting.size()
+                        || (System.nanoTime() - begun < limit
+                                && waiting.stream().anyMatch(QueuedRead::expectsMore));
+                if (!runner.isDistant() || !more) {
                     List<QueuedRead> request = List.copyOf(waiting);
                     waiting.clear();
                     gathering = false;

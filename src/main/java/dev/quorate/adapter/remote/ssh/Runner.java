@@ -61,8 +61,12 @@ record Runner(String host, Transport connection, ShellPool shells, AtomicBoolean
         OptionalInt status = supervised(command, elevation, kept, streams -> inShell(command, elevation, streams));
         CommandResult result =
                 status.isPresent() ? result(command, status.getAsInt(), kept) : runInSession(command, elevation);
-        fastestNanos.accumulateAndGet(System.nanoTime() - begun, Math::min);
+        timed(begun);
         return result;
+    }
+
+    private void timed(long begun) {
+        fastestNanos.accumulateAndGet(System.nanoTime() - begun, Math::min);
     }
 
     /** Sends {@code reads} in one request, and passes on their results in order. Without a shell, it runs only the first. */
@@ -76,6 +80,7 @@ record Runner(String host, Transport connection, ShellPool shells, AtomicBoolean
             results.accept(run(first, elevation));
             return;
         }
+        long begun = System.nanoTime();
         boolean whole = false;
         try {
             shell.get().queue(reads);
@@ -83,6 +88,7 @@ record Runner(String host, Transport connection, ShellPool shells, AtomicBoolean
                 var kept = new CollectedOutput();
                 int status =
                         supervised(read, elevation, kept, streams -> shell.get().next(read.limit(), streams));
+                timed(begun);
                 results.accept(result(read, status, kept));
             }
             whole = true;

@@ -18,10 +18,13 @@ import dev.quorate.base.reading.ReadScope;
 import dev.quorate.base.trace.CommandTrace;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 
 /** A host over SSH, or over another {@link Transport}. It connects on first use, and again if the connection was lost before a command started. */
 final class SshHost implements Host {
+
+    private static final Duration SURVEY_TIME = Duration.ofSeconds(10);
 
     private final String name;
     private final String way;
@@ -87,7 +90,7 @@ final class SshHost implements Host {
                 && isDistant()
                 && ReadScope.current().filter(ReadScope::remembers).isPresent()) {
             tracedAccess(); // a refused login must not be repeated for each query
-            Survey.of(queries);
+            Survey.within(SURVEY_TIME, queries);
         }
     }
 

@@ -44,7 +44,8 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
         }
         HostFindings verdict = new HostFindings();
         try (var status = node.host().ask(node::status);
-                var storage = node.host().ask(this::storageProblems)) {
+                var storage = node.host().ask(this::storageProblems);
+                var owner = node.host().ask(() -> owner(status.get().alive()))) {
             if (!needs.equals(HostNeeds.NONE)) {
                 HostInspection inspection = HostInspection.at(node.host(), needs);
                 verdict.judge(inspection, remainingNeeds(inspection), node.name());
@@ -52,7 +53,7 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
             if (!verdict.clean() || (!needs.equals(HostNeeds.NONE) && !judgeStorage(verdict, storage.get()))) {
                 return verdict.state("");
             }
-            return judgeMember(verdict, status.get().alive());
+            return judgeMember(verdict, status.get().alive(), owner.get());
         }
     }
 
@@ -99,8 +100,9 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
                         "this host runs " + kernel + ", but only Linux hosts are supported", "use a Linux host"));
     }
 
-    private StepState judgeMember(HostFindings verdict, boolean running) throws InterruptedException {
-        judgeOwner(verdict, running);
+    private StepState judgeMember(HostFindings verdict, boolean running, Optional<ConfiguredMember> owner)
+            throws InterruptedException {
+        owner.ifPresent(found -> judgeOwner(verdict, found));
         judgeLeftovers(verdict);
         judgeData(verdict);
         if (!running) {
@@ -124,16 +126,18 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
         return problems.stream().noneMatch(StorageProblem::hidesData);
     }
 
+    /** Empty for a member that stays where it is, and for a new one on a host that runs no etcd. */
+    private Optional<ConfiguredMember> owner(boolean running) throws InterruptedException {
+        return (node.joined() ? move.isEmpty() : !running)
+                ? Optional.empty()
+                : Optional.of(ConfiguredMember.at(move.map(MemberMove::former).orElse(node)));
+    }
+
     /**
      * Reports the host of another member, to which a wrong address leads, or a second one. Its configuration would be
-     * overwritten, and the quorum may be lost. A member that stays where it is needs no such check.
+     * overwritten, and the quorum may be lost.
      */
-    private void judgeOwner(HostFindings verdict, boolean running) throws InterruptedException {
-        if (node.joined() ? move.isEmpty() : !running) {
-            return;
-        }
-        ConfiguredMember owner =
-                ConfiguredMember.at(move.map(MemberMove::former).orElse(node));
+    private void judgeOwner(HostFindings verdict, ConfiguredMember owner) {
         Optional<String> other = owner.name().filter(this::isOther);
         if (other.isPresent()) {
             verdict.fault(
