@@ -63,9 +63,7 @@ public record StartRequirements(Node node) {
     public StartRequirements survey(boolean installed) throws InterruptedException {
         long pid = pid(node.status());
         List<Pending.Work<?>> queries = new ArrayList<>();
-        if (storage().isEmpty()) {
-            queries.add(() -> testFiles(pid, installed));
-        }
+        queries.add(() -> testFiles(pid, installed));
         if (pid > 0) {
             queries.add(() -> ConnectionLimit.check(node.host(), pid));
         }

@@ -124,7 +124,7 @@ public record EvidenceCollector(
         try (Hosts open = hosts.open(cluster.spec())) {
             List<NodeLayout> layouts = cluster.layouts(member -> new ReadOnlyHost(open.of(member)));
             try (var asked = HostAnswers.ask(layouts, working, layout -> HostEvidence.of(layout, clock));
-                    var _ = HostAnswers.ask(layouts, working, MemberSurvey::of);
+                    var _ = HostAnswers.ask(layouts, working, MemberSurvey::ofSettings);
                     var settings = HostAnswers.ask(layouts, working, SettingsProbe::onHost)) {
                 readings.beginOnHosts(layouts, asked);
                 EndpointAnswers endpoints = assessed.unknown().isPresent()
@@ -135,7 +135,9 @@ public record EvidenceCollector(
                 readings.beginAfter(endpoints);
                 Map<String, HostReply<HostEvidence>> found = await(asked, assessed, endpoints, layouts);
                 List<NodeLayout> answering = readable(found, layouts);
-                try (var _ = HostAnswers.ask(broken(endpoints, answering), working, MemberSurvey::ofBroken)) {
+                List<NodeLayout> broken = broken(endpoints, answering);
+                try (var _ = HostAnswers.ask(
+                        answering, working, layout -> MemberSurvey.of(layout, broken.contains(layout)))) {
                     var compared = SettingsProbe.of(
                             assessed, endpoints, layouts, settings.of(answering, MemberRuntime.SSH_TIMEOUT));
                     ClusterEvidence evidence = closerLook(assessed, endpoints, layouts, found, compared);

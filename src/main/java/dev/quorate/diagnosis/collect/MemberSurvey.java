@@ -26,20 +26,15 @@ final class MemberSurvey {
 
     private MemberSurvey() {}
 
-    /** What every diagnosis needs: the service, its log, and the files that the cluster file names. Returns the member. */
-    static NodeLayout of(NodeLayout layout) throws InterruptedException {
+    /** The first round: the service, and the files that the cluster file names. Returns the member. */
+    static NodeLayout ofSettings(NodeLayout layout) throws InterruptedException {
         Node node = layout.node();
         List<Pending.Work<?>> queries = new ArrayList<>(List.of(
                 node::status,
                 new ReachHost(node.host())::inspect,
                 () -> layout.runtime().definitions().texts(layout),
                 () -> layout.runtime().definitions().risks(layout),
-                () -> ExternalManagement.of(layout, Optional.empty()),
-                () -> RecordCopies.on(node),
-                () -> HostRecords.read(layout.spec(), List.of(layout)),
-                () -> ApiServers.stoppedOn(layout),
-                () -> StorageProblem.of(node),
-                () -> node.services().logTail(node.service(), RecentErrors.LINES)));
+                () -> ExternalManagement.of(layout, Optional.empty())));
         for (PortSettings port : List.of(PortSettings.CLIENTS, PortSettings.PEERS)) {
             Stream.of(port.authority(), port.certificate())
                     .flatMap(setting -> node.settings().path(setting).stream())
@@ -52,8 +47,28 @@ final class MemberSurvey {
         return layout;
     }
 
-    /** What is needed in addition for a member that does not serve. Returns the member. */
-    static NodeLayout ofBroken(NodeLayout layout) throws InterruptedException {
+    /**
+     * The round after the endpoints have answered. That may include a wait, after which earlier reads are forgotten.
+     *
+     * @param broken whether the member's files are examined
+     * @return the member
+     */
+    static NodeLayout of(NodeLayout layout, boolean broken) throws InterruptedException {
+        Node node = layout.node();
+        List<Pending.Work<?>> queries = new ArrayList<>(List.of(
+                () -> RecordCopies.on(node),
+                () -> HostRecords.read(layout.spec(), List.of(layout)),
+                () -> ApiServers.stoppedOn(layout),
+                () -> StorageProblem.of(node),
+                () -> node.services().logTail(node.service(), RecentErrors.LINES)));
+        if (broken) {
+            queries.addAll(ofStart(layout));
+        }
+        layout.host().survey(queries);
+        return layout;
+    }
+
+    private static List<Pending.Work<?>> ofStart(NodeLayout layout) throws InterruptedException {
         Node node = layout.node();
         List<Pending.Work<?>> queries = new ArrayList<>(List.of(
                 () -> Listeners.of(node.host()),
@@ -69,7 +84,6 @@ final class MemberSurvey {
                 () -> new StartRequirements(node).survey(true)));
         CertificatesInUse.files(node)
                 .forEach(file -> queries.add(() -> node.files().stat(file)));
-        layout.host().survey(queries);
-        return layout;
+        return queries;
     }
 }

@@ -261,10 +261,10 @@ class RecoverE2E {
 
         // Load changes how many reads share a request. The log and the database each contain what was written.
         assertThat(List.of(declined.logins(), repaired.logins())).containsOnly(3L);
-        assertThat(declined.commands()).isBetween(1L, 230L);
-        assertThat(repaired.commands()).isBetween(1L, 560L);
-        assertThat(declined.bytes()).isLessThan(4 * WRITTEN_BYTES);
-        assertThat(repaired.bytes()).isBetween(WRITTEN_BYTES, 7 * WRITTEN_BYTES);
+        assertThat(declined.commands()).isBetween(1L, 150L);
+        assertThat(repaired.commands()).isBetween(1L, 400L);
+        assertThat(declined.bytes()).isLessThan(13 * WRITTEN_BYTES / 4);
+        assertThat(repaired.bytes()).isBetween(WRITTEN_BYTES, 6 * WRITTEN_BYTES);
     }
 
     private static String advice(HostedCluster cluster, String... line) {
