@@ -135,7 +135,7 @@ public final class MemberData {
      * etcd starts with a log that ends before the database, and then ignores as many entries as it lacks. The log is read again
      * because it may have been read before the database.
      */
-    private static boolean lacksEntries(Node node, DataDirectory data) throws InterruptedException {
+    public static boolean lacksEntries(Node node, DataDirectory data) throws InterruptedException {
         try (var _ = ReadScope.unremembered()) {
             return data.logEndsBefore(data)
                     && node.readData()

@@ -122,12 +122,15 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
             return new Found(state, status.startPending(), erasure, OnlyCopy.SAFE);
         }
         Optional<StepState.Blocked> refusal = refusal();
-        boolean alone =
-                cluster.filter(all -> all.settings().endpoints().size() == 1).isPresent();
-        OnlyCopy copy = refusal.isEmpty() && alone
-                ? OnlyCopy.of(node, state, cluster.get().name())
+        OnlyCopy copy = refusal.isEmpty() && isAlone()
+                ? OnlyCopy.of(node, state, cluster.orElseThrow().name())
                 : OnlyCopy.SAFE;
         return new Found(state, status.startPending(), refusal.or(copy::refusal), copy);
+    }
+
+    /** Then {@link OnlyCopy} examines all of its data. */
+    private boolean isAlone() {
+        return cluster.filter(all -> all.settings().endpoints().size() == 1).isPresent();
     }
 
     private void survey() throws InterruptedException {
@@ -161,8 +164,9 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         notCompared = Optional.empty();
         var data = new StoppedData(
                 node, cluster.get(), RunningCluster.PROBE_TIMEOUT, why -> notCompared = Optional.of(why));
-        Optional<StepState.Blocked> byCluster = data.refusal();
-        return byCluster.isPresent() ? byCluster : OnDemandHost.unlessSpared(() -> data.refusalAmong(peers));
+        Optional<StepState.Blocked> byLog = isAlone() ? Optional.empty() : data.refusalOfShortLog();
+        Optional<StepState.Blocked> byData = data.refusal().or(() -> byLog);
+        return byData.isPresent() ? byData : OnDemandHost.unlessSpared(() -> data.refusalAmong(peers));
     }
 
     /** With others, it would form the old cluster again. A fenced host has the record of the recovery itself. */

@@ -2,6 +2,7 @@ package dev.quorate.change.step.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.base.reading.ReadScope;
 import dev.quorate.change.rolling.SwitchMember;
@@ -9,10 +10,14 @@ import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.start.StorageProblem;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.LogPosition;
+import dev.quorate.format.datadir.MemberLog;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.GuardTrial;
+import dev.quorate.testing.TestData;
 import dev.quorate.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,6 +118,23 @@ class FreshGuardsTest {
         StepState found = trial.after(StartMember.class, () -> StartMember.withNewData(node), this::loseLog);
 
         assertThat(found).isInstanceOf(StepState.Blocked.class).asString().contains("no write-ahead log");
+    }
+
+    @Test
+    void aMemberWhoseLogNowEndsBeforeItsDatabaseIsNotStarted() {
+        DataDirectory whole = TestData.of(7, 5, List.of(new Member(3, "etcd1", List.of(), List.of(), false)));
+        var log = new MemberLog(
+                3, 7, new LogPosition(2, 4), 2, 1, 4, false, whole.log().end(), Optional.empty());
+        var members = new FakeCluster("http://e1", "http://e2", "http://e3");
+        RunningCluster down = LivingMembers.living(members).at(members.endpoints());
+        trial.withData(() -> Optional.of(whole));
+
+        StepState found = trial.after(
+                StartMember.class,
+                () -> new StartMember(node, down),
+                () -> trial.withData(() -> Optional.of(new DataDirectory(log, whole.database(), Optional.empty()))));
+
+        assertThat(found).isInstanceOf(StepState.Blocked.class).asString().contains("ends at index 4");
     }
 
     @Test
