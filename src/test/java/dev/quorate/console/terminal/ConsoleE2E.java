@@ -58,8 +58,7 @@ class ConsoleE2E {
 
     @BeforeEach
     void clear() throws Exception {
-        console.press(Key.CTRL_C).awaitSilence(Duration.ofMillis(80));
-        console.press(Key.CTRL_L);
+        console.discardLine().press(Key.CTRL_L);
         console.await("empty screen", screen -> screen.text().equals(prompt));
     }
 

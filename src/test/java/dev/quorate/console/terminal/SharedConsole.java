@@ -40,10 +40,7 @@ abstract class SharedConsole {
 
     @BeforeEach
     void clear() throws Exception {
-        // While a line runs, Ctrl-C is a signal, which could arrive as late as in the next test.
-        console.await("the end of the last line", _ -> console.readsLine());
-        console.press(Key.CTRL_C).awaitSilence(Duration.ofMillis(80));
-        console.press(Key.CTRL_L);
+        console.discardLine().press(Key.CTRL_L);
         console.await("empty screen", screen -> screen.text().equals(PROMPT));
     }
 

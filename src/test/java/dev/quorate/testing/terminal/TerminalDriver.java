@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 public final class TerminalDriver implements AutoCloseable {
 
     private static final Duration POLITE_END = Duration.ofSeconds(2);
+    private static final String PASTE_ON = "\033[?2004h";
+    private static final String PASTE_OFF = "\033[?2004l";
 
     private final PseudoTerminal terminal;
     private final Process process;
@@ -285,9 +287,20 @@ public final class TerminalDriver implements AutoCloseable {
     }
 
     /** Whether the program reads a line now: JLine turns bracketed paste on for that time. */
-    public boolean readsLine() {
+    private boolean readsLine() {
         String written = transcript();
-        return written.lastIndexOf("\033[?2004h") > written.lastIndexOf("\033[?2004l");
+        return written.lastIndexOf(PASTE_ON) > written.lastIndexOf(PASTE_OFF);
+    }
+
+    /**
+     * Discards the line that is being read, and waits until the next one is. In between, the kernel echoes what is typed, without
+     * colours, and takes Ctrl-C for a signal.
+     */
+    public TerminalDriver discardLine() throws InterruptedException {
+        await("line being read", _ -> readsLine());
+        int before = transcript().length();
+        press(Key.CTRL_C).await("new line being read", _ -> transcript().indexOf(PASTE_ON, before) >= 0);
+        return this;
     }
 
     /** Waits until nothing new has been written for {@code silence}. For "nothing more happens", not to await something. */
