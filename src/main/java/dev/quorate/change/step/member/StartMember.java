@@ -1,6 +1,5 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.adapter.remote.ServiceStatus;
@@ -25,6 +24,7 @@ import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,7 +42,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
     private final StartPrecautions precautions;
     private boolean started;
     private Optional<String> unchecked = Optional.empty();
-    private volatile Optional<String> notCompared = Optional.empty();
+    private final List<String> notCompared = new CopyOnWriteArrayList<>();
     private Optional<String> notLasting = Optional.empty();
 
     /** The state of the service, whether it will start by itself, why it must not be started, and what protects its data if no other member has it. */
@@ -138,7 +138,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
                 .survey(List.of(
                         () -> UnitHook.refusalOfErasure(node),
                         () -> node.files().exists(node.data()),
-                        () -> withoutLog(node),
+                        new LogCheck(node)::refusalIfMissing,
                         new StartGuard(node)::exists));
     }
 
@@ -153,7 +153,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
                             + ", although it is a member of the cluster",
                     Hint.diagnose("run 'recover' to see how to rebuild the member")));
         }
-        Optional<StepState.Blocked> withoutLog = withoutLog(node);
+        Optional<StepState.Blocked> withoutLog = new LogCheck(node).refusalIfMissing();
         if (withoutLog.isPresent() || cluster.isEmpty()) {
             return withoutLog;
         }
@@ -161,9 +161,8 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         if (byHost.isPresent()) {
             return byHost;
         }
-        notCompared = Optional.empty();
-        var data = new StoppedData(
-                node, cluster.get(), RunningCluster.PROBE_TIMEOUT, why -> notCompared = Optional.of(why));
+        notCompared.clear();
+        var data = new StoppedData(node, cluster.get(), RunningCluster.PROBE_TIMEOUT, notCompared::add);
         Optional<StepState.Blocked> byLog = isAlone() ? Optional.empty() : data.refusalOfShortLog();
         Optional<StepState.Blocked> byData = data.refusal().or(() -> byLog);
         return byData.isPresent() ? byData : OnDemandHost.unlessSpared(() -> data.refusalAmong(peers));
@@ -187,35 +186,19 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
                 Hint.diagnose("run 'recover' to see how to add the member again"));
     }
 
-    /** Refuses to end a process that could not start again with its data. A deleted database exists only while etcd has it open. */
+    /** Refuses to end a process that could not start again with its data. A deleted file exists only while etcd has it open. */
     static Optional<StepState.Blocked> refusalOfRestart(Node node) throws InterruptedException {
-        if (node.joined()
-                && !node.files().exists(node.database())
-                && OpenFiles.of(node).mayHaveDeletedData()) {
+        boolean deleted = node.joined() && OpenFiles.of(node).mayHaveDeletedData();
+        if (deleted && !node.files().exists(node.database())) {
             return Optional.of(new StepState.Blocked(
                     "the database of %s is missing although etcd is running, so a restart would lose its data"
                             .formatted(node.name()),
                     Hint.diagnose("run 'recover' to see how to keep the data")));
         }
         Optional<StepState.Blocked> byHook = UnitHook.refusal(node);
-        return byHook.isPresent() ? byHook : withoutLog(node);
-    }
-
-    /**
-     * Refuses a member that has a database and no write-ahead log. etcd would begin a new log and skip its entries as already
-     * applied. A member that has not joined yet is exempt: etcd creates the database first, also when its first start fails.
-     */
-    static Optional<StepState.Blocked> withoutLog(Node node) throws InterruptedException {
-        HostFiles files = node.files();
-        if (!node.joined()
-                || files.list(node.logDirectory()).stream().anyMatch(name -> name.endsWith(".wal"))
-                || !files.exists(node.database())) {
-            return Optional.empty();
-        }
-        return Optional.of(new StepState.Blocked(
-                "%s has a database, but no write-ahead log in %s".formatted(node.name(), node.logDirectory()),
-                Hint.fix("check that the disk with the write-ahead log is mounted")
-                        .plus("; ", Hint.diagnose("if the log is lost, run 'recover' to see how to keep the data"))));
+        var log = new LogCheck(node);
+        Optional<StepState.Blocked> refusal = byHook.isPresent() ? byHook : log.refusalIfMissing();
+        return refusal.isPresent() || !deleted ? refusal : log.refusalIfShort();
     }
 
     @Override
@@ -241,7 +224,8 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
     }
 
     private StepState needed(Found found, String why) {
-        return found.onlyCopy().needed(why + notCompared.map("; "::concat).orElse(""));
+        return found.onlyCopy()
+                .needed(why + notCompared.stream().map("; "::concat).collect(Collectors.joining()));
     }
 
     @Override

@@ -7,7 +7,6 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.data.MemberData;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.format.datadir.DataDirectory;
@@ -59,17 +58,10 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consume
         }
     }
 
-    /**
-     * etcd starts with a log that ends before its database. Such members can elect a leader that lacks committed entries, and each then
-     * ignores as many new entries as it has lost. etcd itself refuses a log that is damaged.
-     */
+    /** Like {@link LogCheck#refusalIfShort}, but a log that cannot be read does not keep the member down. */
     Optional<StepState.Blocked> refusalOfShortLog() throws InterruptedException {
         try {
-            Optional<DataDirectory> data =
-                    node.readData().filter(found -> found.log().damage().isEmpty());
-            return data.isPresent() && MemberData.lacksEntries(node, data.get())
-                    ? Optional.of(shortLog(data.get()))
-                    : Optional.empty();
+            return new LogCheck(node).refusalIfShort();
         } catch (OperatorException e) {
             if (!e.failure().refusal().sparesVolume()) {
                 unchecked.accept("not checked whether the write-ahead log of %s is complete: %s"
@@ -77,13 +69,6 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consume
             }
             return Optional.empty();
         }
-    }
-
-    private StepState.Blocked shortLog(DataDirectory data) {
-        return new StepState.Blocked(
-                "the write-ahead log of %s ends at index %d, but its database is at index %d, so it would ignore writes"
-                        .formatted(node.name(), data.lastIndex(), data.consistentIndex()),
-                Hint.diagnose("run 'recover' to see how to rebuild the member or keep its data"));
     }
 
     /** Compares it with the files of {@code peers}, which need not run. Empty if the member may start. */

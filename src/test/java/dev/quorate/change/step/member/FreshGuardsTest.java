@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.reading.ReadScope;
 import dev.quorate.change.rolling.SwitchMember;
 import dev.quorate.cluster.membership.JoiningMember;
@@ -31,6 +33,9 @@ import org.junit.jupiter.api.Test;
 
 /** The host changes between the preview and a step. Steps of other packages have such a test there. */
 class FreshGuardsTest {
+
+    private static final DataDirectory WHOLE =
+            TestData.of(7, 5, List.of(new Member(3, "etcd1", List.of(), List.of(), false)));
 
     private final GuardTrial trial = new GuardTrial();
     private final Node node = trial.node();
@@ -122,17 +127,35 @@ class FreshGuardsTest {
 
     @Test
     void aMemberWhoseLogNowEndsBeforeItsDatabaseIsNotStarted() {
-        DataDirectory whole = TestData.of(7, 5, List.of(new Member(3, "etcd1", List.of(), List.of(), false)));
-        var log = new MemberLog(
-                3, 7, new LogPosition(2, 4), 2, 1, 4, false, whole.log().end(), Optional.empty());
-        var members = new FakeCluster("http://e1", "http://e2", "http://e3");
-        RunningCluster down = LivingMembers.living(members).at(members.endpoints());
-        trial.withData(() -> Optional.of(whole));
+        trial.withData(() -> Optional.of(WHOLE));
+
+        StepState found = trial.after(StartMember.class, this::startOfStoppedCluster, this::shortenLog);
+
+        assertThat(found).isInstanceOf(StepState.Blocked.class).asString().contains("ends at index 4");
+    }
+
+    @Test
+    void aMemberWhoseLogCannotBeReadIsStartedWithANote() {
+        trial.withData(() -> Optional.of(WHOLE));
 
         StepState found = trial.after(
                 StartMember.class,
-                () -> new StartMember(node, down),
-                () -> trial.withData(() -> Optional.of(new DataDirectory(log, whole.database(), Optional.empty()))));
+                this::startOfStoppedCluster,
+                () -> trial.withData(() -> {
+                    throw OperatorException.of(ExitCode.IO, "Input/output error");
+                }));
+
+        assertThat(found).isInstanceOf(StepState.Needed.class).asString().contains("not checked", "Input/output error");
+    }
+
+    @Test
+    void aMemberWhoseOpenLogWasReplacedByAnOlderOneIsNotRestarted() {
+        trial.startMember();
+
+        StepState found = trial.after(RestartMember.class, this::restart, () -> {
+            trial.machine().answeringBeginning("sh -c", "same database\ndeleted\n");
+            shortenLog();
+        });
 
         assertThat(found).isInstanceOf(StepState.Blocked.class).asString().contains("ends at index 4");
     }
@@ -244,6 +267,17 @@ class FreshGuardsTest {
     private RestartMember restart() {
         return new RestartMember(
                 node, List.of(() -> StepState.needed("new files")), cluster, ExpectedVotes.NONE, RestartRules.DEFAULT);
+    }
+
+    private StartMember startOfStoppedCluster() {
+        var stopped = new FakeCluster("http://e1", "http://e2", "http://e3");
+        return new StartMember(node, LivingMembers.living(stopped).at(stopped.endpoints()));
+    }
+
+    private void shortenLog() {
+        var log = new MemberLog(
+                3, 7, new LogPosition(2, 4), 2, 1, 4, false, WHOLE.log().end(), Optional.empty());
+        trial.withData(() -> Optional.of(new DataDirectory(log, WHOLE.database(), Optional.empty())));
     }
 
     private void loseLog() {
