@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * A kubectl that answers from the files of a directory. {@code KIND-NAME} is an object, {@code KIND-NAME.error} a failure to read it,
- * and {@code forward-POD} the script of a port forward.
+ * {@code KIND-NAME.stuck} keeps it when it is deleted, and {@code forward-POD} is the script of a port forward.
  */
 public record FakeKubectl(Path directory) {
 
@@ -49,6 +49,8 @@ public record FakeKubectl(Path directory) {
                 case $1 in
                 port-forward) . "./forward-${3#pod/}" ;;
                 logs) object=logs-$2 ;;
+                create) object=create; cat >/dev/null ;;
+                delete) object=delete; [ -e "$2-$3.stuck" ] || rm -f "$2-$3" ;;
                 *) if [ "$3" = --ignore-not-found ]; then object=$2-$last; else object=$2; fi ;;
                 esac
                 if [ -e "$object.error" ]; then cat "$object.error" >&2; exit 1; fi

@@ -1,12 +1,7 @@
 package dev.quorate.change.runtime.statefulset;
 
-import dev.quorate.adapter.remote.PodLogLine;
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Hint;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.step.member.StopMember;
-import dev.quorate.cluster.log.LogReason;
 import dev.quorate.cluster.node.FirstStart;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.statefulset.MemberPod;
@@ -27,15 +22,6 @@ import java.util.Optional;
  * script that changes the membership, so plain etcd runs once in the place of the stopped pod.
  */
 record JoinInTemporaryPod(Node node) implements GuardedStep {
-
-    private static final Duration TIMEOUT = Duration.ofMinutes(30);
-    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(2);
-
-    /** Far more than etcd logs between two polls. */
-    private static final int LOG_LINES = 1000;
-
-    /** etcd can start before DNS has the address of its pod. Peers then reject its certificate, and it exits. */
-    private static final int MAX_RESTARTS = 3;
 
     /** CoreDNS remembers for up to 30 s that a name does not exist. */
     private static final Duration DNS_DELAY = Duration.ofSeconds(35);
@@ -63,20 +49,14 @@ record JoinInTemporaryPod(Node node) implements GuardedStep {
     public void apply() throws InterruptedException {
         StopMember.regardlessOfQuorum(node).apply(); // without data it has no vote
         PodAccess access = PodAccess.of(node);
+        var pod = new JoiningPod(access);
         var name = new PeerName(access, access.definition());
         if (name.isChecked() && name.needsReadyPod()) {
             startWhenNamed(access);
         } else {
-            start(access);
+            pod.start(manifest());
         }
-        boolean joined = access.await(TIMEOUT, () -> hasCaughtUp(access));
-        deletePod(access);
-        if (!joined) {
-            throw OperatorException.of(
-                    ExitCode.BAD_CONNECTION,
-                    "the member did not receive the cluster's data within %d minutes".formatted(TIMEOUT.toMinutes()),
-                    "check the logs of the other members: host logs --explain");
-        }
+        pod.awaitData();
     }
 
     /** The pod goes where the helper pod has the volume, because the node of the stopped pod may be gone. */
@@ -108,68 +88,8 @@ record JoinInTemporaryPod(Node node) implements GuardedStep {
         Path locked = TemporaryPods.WORK.resolve("locked");
         node.files().delete(locked); // of an interrupted attempt
         node.host().run(LOCK.changes(node.database(), locked)).orThrow();
-        start(access);
+        new JoiningPod(access).start(manifest());
         access.pause().sleep(DNS_DELAY);
         node.files().delete(locked);
-    }
-
-    private void start(PodAccess access) throws InterruptedException {
-        access.createWithinQuota("the temporary pod " + access.joiningName(), manifest());
-        boolean started = access.await(HelperPod.START_TIMEOUT, () -> {
-            MemberPod pod = runnablePod(access);
-            return pod.process().isPresent() || pod.hasExited();
-        });
-        if (!started) {
-            throw abandon(access, "did not start within %d s".formatted(HelperPod.START_TIMEOUT.toSeconds()));
-        }
-    }
-
-    private static MemberPod runnablePod(PodAccess access) throws InterruptedException {
-        Optional<MemberPod> pod = access.get(access.joiningName())
-                .filter(found -> found.startFailure().isEmpty() && (found.hasExited() || !found.hasFinished()));
-        if (pod.isEmpty()) {
-            throw abandon(access, "cannot run");
-        }
-        return pod.get();
-    }
-
-    /** Deletes the pod, and returns the failure with what Kubernetes said about it. */
-    private static OperatorException abandon(PodAccess access, String what) throws InterruptedException {
-        OperatorException failure = access.failure(access.joiningName(), what);
-        deletePod(access);
-        return failure;
-    }
-
-    private static boolean hasCaughtUp(PodAccess access) throws InterruptedException {
-        String name = access.joiningName();
-        MemberPod pod = runnablePod(access);
-        boolean exited = pod.process().isEmpty() && pod.hasExited();
-        boolean failed = exited && (pod.hasFinished() || pod.restarts() >= MAX_RESTARTS);
-        if (pod.process().isEmpty() && !failed) {
-            return false;
-        }
-        List<String> log = access.log(name, LOG_LINES, false).stream()
-                .map(PodLogLine::text)
-                .toList();
-        if (failed) {
-            deletePod(access);
-            throw OperatorException.of(
-                    ExitCode.ERROR,
-                    "etcd exited in the temporary pod: " + LogReason.of(log),
-                    Hint.fix("correct the cause").thenRepeat());
-        }
-        return log.stream().anyMatch(line -> line.contains("ready to serve client requests"));
-    }
-
-    /** Returns when its etcd has exited, so that another one may use the data. */
-    static void deletePod(PodAccess access) throws InterruptedException {
-        String name = access.joiningName();
-        if (access.get(name).isEmpty()) {
-            return;
-        }
-        access.delete(name);
-        if (!access.await(STOP_TIMEOUT, () -> access.get(name).isEmpty())) {
-            throw access.failure(name, "did not stop within %d s".formatted(STOP_TIMEOUT.toSeconds()));
-        }
     }
 }

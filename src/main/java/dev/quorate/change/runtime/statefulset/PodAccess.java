@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  *
  * @param name of the member's pod
  */
-record PodAccess(StatefulSetSpec spec, String name, Sleeper pause) {
+record PodAccess(StatefulSetSpec spec, Kubectl kubectl, String name, Sleeper pause) {
 
     static final String DRY_RUN = "--dry-run=server";
 
@@ -42,6 +42,10 @@ record PodAccess(StatefulSetSpec spec, String name, Sleeper pause) {
 
     /** Most waits end within this time, during which they poll five times as often. */
     private static final Duration USUAL_WAIT = Duration.ofSeconds(3);
+
+    PodAccess(StatefulSetSpec spec, String name, Sleeper pause) {
+        this(spec, spec.kubectl(), name, pause);
+    }
 
     /** The host of such a member has the name of its pod. */
     static PodAccess of(Node node) {
@@ -59,10 +63,6 @@ record PodAccess(StatefulSetSpec spec, String name, Sleeper pause) {
         String first = definition.json().get("spec").get("ordinals").text("start");
         return Integer.parseInt(name.substring(name.lastIndexOf('-') + 1))
                 - (first.isEmpty() ? 0 : Integer.parseInt(first));
-    }
-
-    Kubectl kubectl() {
-        return spec.kubectl();
     }
 
     StatefulSetDefinition definition() throws InterruptedException {

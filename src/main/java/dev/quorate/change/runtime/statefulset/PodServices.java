@@ -113,7 +113,7 @@ final class PodServices implements Services {
         if (read().inactive()) {
             return;
         }
-        JoinInTemporaryPod.deletePod(access);
+        new JoiningPod(access).delete();
         RemovalHook hook = prepareDeletion();
         if (!access.await(TIMEOUT, () -> holdAndDelete(gracePeriod))) {
             throw access.failure(access.name(), "did not stop within %d s".formatted(TIMEOUT.toSeconds()));
@@ -167,7 +167,7 @@ final class PodServices implements Services {
 
     @Override
     public void start(String service) throws InterruptedException {
-        JoinInTemporaryPod.deletePod(access);
+        new JoiningPod(access).delete();
         Optional<MemberPod> found = access.get();
         if (found.isEmpty()) {
             scaleUp();
