@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,32 +22,29 @@ public final class KilledConsole {
     private static final Path BUILT = Path.of("target", "quorate").toAbsolutePath();
 
     private static final String BEGINNING = "before the first change";
-    private static final Pattern STAGE = Pattern.compile("\\[ *\\d+%] (.+) \\.\\.\\.( \\(next: .+\\)|)");
-    private static final Pattern STEP_DONE = Pattern.compile(".+ on .+: done \\(.*");
-    private static final Pattern PLAN_DONE = Pattern.compile(".+: (done in|already up to date).*");
+    private static final Pattern STAGE = Pattern.compile("\\[ *\\d+%] .+ \\.\\.\\.( \\(next: .+\\)|)");
+    private static final Pattern STEP_DONE = Pattern.compile("\\[ *\\d+%] (.+ on .+): done \\(.*");
 
     private final Set<String> hitBefore;
-    private int stepsLeft;
-    private Optional<String> stage = Optional.empty();
 
-    private KilledConsole(int steps, Set<String> hitBefore) {
-        this.stepsLeft = steps;
+    /** The stage after the present one, which tells two stages with the same title apart. */
+    private String next = "";
+
+    private KilledConsole(Set<String> hitBefore) {
         this.hitBefore = hitBefore;
     }
 
     /**
-     * @param killedAt the stages in which a console was killed, each with its targets and the stage that follows
+     * @param killedAt the steps after which a console was killed, each with its target and the stage that follows
      * @param status of the last console, which ended by itself
      */
     public record Outcome(List<String> killedAt, int status, String error) {}
 
     /**
-     * Runs {@code line} again and again. It is killed before its first change, and once in each stage that has work to do.
-     *
-     * @param steps how many steps of that stage are completed, if it has so many; the others may be running
+     * Runs {@code line} again and again. It is killed before its first change, and once after each step that has changed something. The
+     * other steps of that stage may be running then.
      */
-    public static Outcome repeat(Path home, String line, int steps, Runnable afterKill)
-            throws IOException, InterruptedException {
+    public static Outcome repeat(Path home, String line, Runnable afterKill) throws IOException, InterruptedException {
         List<String> killedAt = new ArrayList<>();
         Path error = home.resolve("error");
         while (true) {
@@ -62,8 +58,7 @@ public final class KilledConsole {
                     "--class-path=" + BUILT.resolve("quorate.jar") + ":" + System.getProperty("java.class.path"),
                     KilledConsole.class.getName(),
                     home.toString(),
-                    line,
-                    Integer.toString(steps)));
+                    line));
             command.addAll(killedAt);
             Process console =
                     new ProcessBuilder(command).redirectError(error.toFile()).start();
@@ -80,8 +75,7 @@ public final class KilledConsole {
     }
 
     public static void main(String[] words) {
-        var console = new KilledConsole(
-                Integer.parseInt(words[2]), Set.copyOf(List.of(words).subList(3, words.length)));
+        var console = new KilledConsole(Set.copyOf(List.of(words).subList(2, words.length)));
         System.exit(HostedCluster.console(Path.of(words[0]))
                 .noting(console::read)
                 .run((words[1] + " --debug").split(" "))
@@ -90,17 +84,19 @@ public final class KilledConsole {
 
     private synchronized void read(String note) {
         System.err.println(note);
-        Matcher next = STAGE.matcher(note);
-        if (next.matches()) {
-            if (hitBefore.isEmpty()) {
-                kill(BEGINNING);
-            }
-            stage.ifPresent(KilledConsole::kill);
-            stage = Optional.of(next.group(1) + next.group(2)).filter(name -> !hitBefore.contains(name));
-        } else if (stage.isPresent()
-                && (PLAN_DONE.matcher(note).matches()
-                        || (STEP_DONE.matcher(note).matches() && --stepsLeft == 0))) {
-            kill(stage.get());
+        Matcher begun = STAGE.matcher(note);
+        Matcher done = STEP_DONE.matcher(note);
+        if (begun.matches()) {
+            next = begun.group(1);
+            killOnce(BEGINNING);
+        } else if (done.matches()) {
+            killOnce(done.group(1) + next);
+        }
+    }
+
+    private void killOnce(String where) {
+        if (!hitBefore.contains(where)) {
+            kill(where);
         }
     }
 
