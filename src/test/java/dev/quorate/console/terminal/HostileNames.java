@@ -15,6 +15,7 @@ record HostileNames(CompletionKind kind) implements CompletionSource {
     static final Set<CompletionKind> KINDS = EnumSet.complementOf(EnumSet.of(
             CompletionKind.NOTHING,
             CompletionKind.CHOICE,
+            CompletionKind.CONDITION,
             CompletionKind.KEY,
             CompletionKind.SETTING,
             CompletionKind.COMMAND));

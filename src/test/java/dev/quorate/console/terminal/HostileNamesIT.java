@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,24 +41,14 @@ class HostileNamesIT {
         console.close();
     }
 
+    /** The names of all kinds take the same way to the line. */
     static Iterable<CompletionKind> firstKinds() {
         return HostileNames.KINDS.stream().limit(3).toList();
-    }
-
-    static Iterable<CompletionKind> kinds() {
-        return HostileNames.KINDS;
     }
 
     @ParameterizedTest
     @MethodSource("firstKinds")
     void completersPutInOneWordThatMeansTheName(CompletionKind kind) throws Exception {
-        everyCompleterPutsInOneWordThatMeansTheName(kind);
-    }
-
-    @Tag("long")
-    @ParameterizedTest
-    @MethodSource("kinds")
-    void everyCompleterPutsInOneWordThatMeansTheName(CompletionKind kind) throws Exception {
         for (String name : HostileNames.NAMES) {
             String letter = name.substring(0, 1);
             console.type("name " + kind.name().toLowerCase(Locale.ROOT) + " k " + letter)

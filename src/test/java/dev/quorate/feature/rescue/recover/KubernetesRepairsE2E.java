@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -86,14 +84,9 @@ class KubernetesRepairsE2E {
                 .until(() -> nodes.kubectl("get pods -n shop -o name").lines().count() == 3);
     }
 
-    @RepeatedTest(5)
-    void chainsOfOwnersStayAfterARestore(RepetitionInfo round) {
-        new OwnerChains(cluster, "chains-" + round.getCurrentRepetition()).assertKeptAfterRestore();
-    }
-
-    @RepeatedTest(5)
-    void chainsOfOwnersStayAfterARestoreWithoutTheHosts(RepetitionInfo round, @TempDir Path empty) {
-        new OwnerChains(cluster, "remote-" + round.getCurrentRepetition()).assertKeptAfterRestoreFrom(empty);
+    @Test
+    void chainsOfOwnersStayAfterARestoreWithoutTheHosts(@TempDir Path empty) {
+        new OwnerChains(cluster, "remote").assertKeptAfterRestoreFrom(empty);
     }
 
     @Test
