@@ -2,22 +2,30 @@
 # shellcheck shell=bash
 
 # Each line has a name and Failsafe's patterns. A test belongs to the first part that matches it, so every test is in exactly one.
-readonly long_parts='disasters GeneratedDisastersIT
-backups GeneratedBackupsIT
-container-disasters GeneratedDisastersInContainersIT
-statefulset-disasters GeneratedDisastersInStatefulSetsIT
-statefulsets StatefulSet*
+readonly long_parts='kills Killed*RecoveryE2E
+interruptions InterruptedChangesE2E#*Killed,KilledConsole*,CutOff*,TwoConsoles*,RollingChanges*
+failed-changes InterruptedChangesE2E,FailedCommandsOnHostsIT#units,BadChanges*,MemberChanges*
+kubeadm Kubeadm*,StaticPod*
+kubernetes Kubernetes*,ApiServer*,FailedCommandsOnHostsIT#staticPods,StatefulSetGuards*,StatefulSetProcedure*
+containers Container*,*InContainersIT,FailedCommandsOnHostsIT
+statefulsets StatefulSetRepairsIT#re*,StatefulSetNodesIT#re*+looks*+names*
+statefulset-failures StatefulSet*,*InStatefulSetsIT
+manual **/manual/*,*ManualE2E,*ProcedureE2E,**/help/*
+disasters GeneratedDisastersIT
+unfinished UnfinishedChangesIT#manySeeds
+takeovers UnfinishedChangesIT,GeneratedDisastersOnHostsIT
 histories ClusterHistoriesIT
-host-disasters **/disasters/*
-host-drills DrillsOnHostsE2E#arePassed*
-drills **/practice/**/*
-kills Killed*,CutOff*,TwoConsoles*
-kubernetes Kube*,StaticPod*,ApiServer*
-containers Container*
-recovery **/recover/**/*,**/change/recovery/*
-disks DiskLayouts*,UnusableDisks*
-layouts InheritedLayouts*
-clusters **/admin/**/*,**/change/**/*,**/cluster/**/*
+mechanical **/disasters/*
+drills DrillsOnHostsE2E#*35,DrillsIT
+drills-37 DrillsOnHostsE2E#*37,Patroni*
+drills-undone DrillsOnHostsE2E,**/launcher/*
+salvage GeneratedDamageIT#saves*
+damage **/copies/*,**/format/**/*
+backups **/backups/*,**/snapshot/**/*
+host-recovery **/recover/*E2E,GeneratedUnits*,GeneratedReplacements*,*Disks*,DiskLayouts*
+recovery **/recover/**/*,**/change/**/*,**/releases/*
+adoption Inherited*,Adopt*,OtherEtcd*,Team*
+clusters **/admin/**/*
 etcdctl **/etcdctl/*
 other **/*IT,**/*E2E'
 
