@@ -40,6 +40,7 @@ class TeamsManualE2E {
             owner.run("pki issue --client app,alice");
             Files.copy(owner.directory().resolve("cluster.yaml"), files.resolve("cluster.yaml"));
             Files.writeString(files.resolve("passphrase.txt"), "a long passphrase\n");
+            Files.writeString(files.resolve("password.txt"), "secret\n");
             HostedCluster colleague = emptyHome();
 
             run(colleague, section("Join a cluster"));
@@ -75,7 +76,9 @@ class TeamsManualE2E {
         for (String command : commands.toList()) {
             executed.add(command);
             person.run(command.replace("10.0.0.1", owner.address(1))
-                            .replaceAll(" (ca-copy|scratch|app-tls|passphrase.txt|cluster.yaml)", " " + files + "/$1")
+                            .replaceAll(
+                                    " (ca-copy|scratch|app-tls|passphrase.txt|password.txt|cluster.yaml)",
+                                    " " + files + "/$1")
                             .replace(
                                     "~/.quorate/clusters/prod",
                                     person.directory().toString())
@@ -101,10 +104,17 @@ class TeamsManualE2E {
         String endpoint = "https://" + owner.address(1) + ":2379";
         assertThat(Logins.works(endpoint, files.resolve("app-tls/app.crt"), files.resolve("app-tls/app.key")))
                 .isTrue();
-        assertThat(Logins.works(endpoint, old.resolve("client.crt"), old.resolve("client.key")))
-                .isFalse();
-        assertThat(List.of("alice", "app", "client", "etcd1-server", "etcd2-peer"))
-                .noneMatch(name -> Logins.works(
-                        endpoint, operator.directory().resolve("pki/" + name + ".crt"), old.resolve(name + ".key")));
+        for (String name : List.of("alice", "client")) {
+            assertThat(old.resolve(name + ".key")).exists();
+            assertThat(Logins.works(endpoint, old.resolve(name + ".crt"), old.resolve(name + ".key")))
+                    .as(name)
+                    .isFalse();
+        }
+        for (String name : List.of("app", "client", "etcd1-server", "etcd2-peer")) {
+            Path certificate = operator.directory().resolve("pki/" + name + ".crt");
+            Path key = old.resolve(name + ".key");
+            assertThat(List.of(certificate, key)).allMatch(Files::exists);
+            assertThat(Logins.works(endpoint, certificate, key)).as(name).isFalse();
+        }
     }
 }

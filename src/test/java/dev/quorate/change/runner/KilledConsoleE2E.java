@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledConsoleE2E {
 
     private static final int MAX_RUNS = 60;
-    private static final Pattern CHANGED = Pattern.compile("(?m)^\\[ *\\d+%] ([a-z ]+) on \\S+.*: done");
+    private static final Pattern CHANGED = Pattern.compile("(?m)^\\[ *\\d+%] ([A-Za-z ]+) on \\S+.*: done");
     private static final Set<String> STEPS = Set.of(
             "issue certificates",
             "install binaries",

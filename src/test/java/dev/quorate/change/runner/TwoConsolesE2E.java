@@ -145,6 +145,7 @@ class TwoConsolesE2E {
     void theLockOfAKilledConsoleEndsByItself() throws Exception {
         killWhileChanging();
         long killed = System.nanoTime();
+        assertThat(copier.refused("member replace etcd1 theirs")).contains(REFUSAL);
 
         await("the end of the lock")
                 .pollInterval(Duration.ofSeconds(1))

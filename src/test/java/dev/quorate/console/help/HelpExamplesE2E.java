@@ -83,6 +83,8 @@ class HelpExamplesE2E {
                 .map(example -> "explain " + local(example).replaceFirst(" (\\||>+) [^']*$", "") + "\n")
                 .toList();
         List<String> before = state();
+        assertThat(lines).isNotEmpty();
+        assertThat(before).anyMatch(line -> line.contains(", started, "));
 
         BuiltProgram.Result explained = run(String.join("", lines));
 

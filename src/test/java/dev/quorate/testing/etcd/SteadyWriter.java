@@ -1,12 +1,14 @@
 package dev.quorate.testing.etcd;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.testing.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ public final class SteadyWriter implements AutoCloseable {
     private final EtcdSettings settings;
     private final String prefix;
     private final List<String> acknowledged = new ArrayList<>();
+    private final AtomicInteger count = new AtomicInteger();
     private final Thread thread;
     private final CountDownLatch writing = new CountDownLatch(1);
     private volatile boolean ended;
@@ -77,6 +80,7 @@ public final class SteadyWriter implements AutoCloseable {
                         : Duration.ofNanos(now - last);
                 last = now;
                 acknowledged.add(key);
+                count.incrementAndGet();
                 writing.countDown();
                 LockSupport.parkNanos(start + (number + 1) * interval.toNanos() - now);
             }
@@ -94,6 +98,12 @@ public final class SteadyWriter implements AutoCloseable {
             LockSupport.parkNanos(AFTER_REFUSAL.toNanos());
             return false;
         }
+    }
+
+    /** Fails unless a write that begins from now on is acknowledged. */
+    public void awaitAnother() {
+        int underWay = count.get() + 1;
+        Waits.await("another write").until(() -> count.get() > underWay);
     }
 
     /** The writes that failed again when they were retried, each with its error. Known at the end. */

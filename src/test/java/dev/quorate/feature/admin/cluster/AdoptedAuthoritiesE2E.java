@@ -59,7 +59,9 @@ class AdoptedAuthoritiesE2E {
     void importedCasForClientsAndPeersStaySeparate() throws Exception {
         adoptWithoutThirdHost("separate");
         cluster.run("pki import %1$s/ca.crt %1$s/ca.key".formatted(made));
-        assertThat(cluster.refused(replace("infra3"))).contains("--peer").doesNotContain("remove member");
+        assertThat(cluster.refused(replace("infra3")))
+                .contains("--peer")
+                .doesNotContainPattern("Remove \\S+ from the cluster: done");
 
         cluster.run("pki import %1$s/peer/ca.crt %1$s/peer/ca.key --peer".formatted(made));
         cluster.run(replace("infra3"));
@@ -109,7 +111,7 @@ class AdoptedAuthoritiesE2E {
         String advice = "recover certificates prod --new-ca";
         assertThat(cluster.refused(replace(member)))
                 .contains("'" + advice + "'")
-                .doesNotContain("remove member");
+                .doesNotContainPattern("Remove \\S+ from the cluster: done");
 
         assertThat(cluster.run(advice + " --yes").error()).anyMatch(line -> line.contains(bundle().toString()));
         assertThat(List.of(1, 2)).allMatch(host -> reads(host, old));

@@ -70,7 +70,7 @@ class AdoptedChangesE2E {
         String replace = "member replace node-1 --host " + cluster.address(4);
         assertThat(cluster.refused(replace + " --yes"))
                 .contains("server.crt is missing", "pki import", "--new-ca")
-                .doesNotContain("remove member");
+                .doesNotContainPattern("Remove \\S+ from the cluster: done");
         change("cluster upgrade 3.6.16 --soak 0s");
         cluster.run("pki import %1$s/ca.crt %1$s/ca.key".formatted(home.resolve("made")));
         change("pki renew --all --install");

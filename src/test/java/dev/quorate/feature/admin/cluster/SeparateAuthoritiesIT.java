@@ -13,6 +13,7 @@ import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.OpenSsl;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.Shell;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -134,10 +135,7 @@ class SeparateAuthoritiesIT {
     @Order(5)
     void addsACaOnlyForTheKeyThatIsLost() throws Exception {
         String ofPeers = Files.readString(pki.resolve("peer/ca.crt"));
-        Path old = Files.createDirectory(home.resolve("old"));
-        for (String name : List.of("ca.crt", "client.crt", "client.key")) {
-            Files.copy(pki.resolve(name), old.resolve(name));
-        }
+        Path old = copyOfClient();
         Files.delete(pki.resolve("ca.key"));
 
         program().scriptSucceeds("recover certificates --new-ca --yes");
@@ -152,13 +150,22 @@ class SeparateAuthoritiesIT {
     @Order(6)
     @Tag("long")
     void aRotationEndsTheTrustInTheFormerCa() throws Exception {
-        Path old = home.resolve("old");
+        NodeSpec member = cluster.known().spec().members().getFirst();
+        Path old = copyOfClient();
+        assertThat(reads(member, pki.resolve("ca.crt"), old.resolve("client"))).isTrue();
 
         program().scriptSucceeds("pki rotate-ca --soak 0s --yes");
 
-        assertThat(reads(cluster.known().spec().members().getFirst(), pki.resolve("ca.crt"), old.resolve("client")))
-                .isFalse();
+        assertThat(reads(member, pki.resolve("ca.crt"), old.resolve("client"))).isFalse();
         assertSeparate();
+    }
+
+    private static Path copyOfClient() throws IOException {
+        Path copy = Files.createTempDirectory(home, "old");
+        for (String name : List.of("ca.crt", "client.crt", "client.key")) {
+            Files.copy(pki.resolve(name), copy.resolve(name));
+        }
+        return copy;
     }
 
     private static void assertSeparate() throws InterruptedException {

@@ -52,12 +52,14 @@ class TurnOnTlsIT {
                     console().commandSucceeds("put session works");
                     run(cluster, listener);
                 });
+                plain.awaitAnother();
                 written.addAll(plain.end());
             }
             assertHalfway(cluster);
 
             try (SteadyWriter secure = SteadyWriter.impatient(cluster.settings(), "secure/")) {
                 interruptions.runToTheEnd(listener -> run(cluster, listener));
+                secure.awaitAnother();
                 written.addAll(secure.end());
             }
 
@@ -65,7 +67,6 @@ class TurnOnTlsIT {
                     .filteredOn(step -> step.startsWith("restart"))
                     .hasSize(12)
                     .doesNotHaveDuplicates();
-            assertThat(written).anyMatch(key -> key.startsWith("plain/")).anyMatch(key -> key.startsWith("secure/"));
             assertThat(cluster.missing(written)).isEmpty();
             assertThat(console().commandSucceeds("member list").output()).doesNotContain("http://");
             console()
@@ -133,6 +134,7 @@ class TurnOnTlsIT {
                     run(cluster, listener);
                 }
             });
+            assertThat(phase(cluster)).isPresent();
             Node lost = cluster.layout("etcd3").node();
             lost.services().kill(lost.service());
             Files.move(lost.data(), directory.resolve("lost"));
@@ -156,11 +158,13 @@ class TurnOnTlsIT {
                     run(cluster, listener);
                 }
             });
+            assertThat(phase(cluster)).isPresent();
 
             change(cluster, TlsMode.NONE, TlsMode.MUTUAL);
             console().commandSucceeds("cluster up --yes");
 
             assertThat(phase(cluster)).isEmpty();
+            plain.awaitAnother();
             assertThat(cluster.missing(plain.end())).isEmpty();
             assertThat(console().commandSucceeds("endpoint health").text()).doesNotContain("https://");
             console().commandSucceeds("cluster drift");

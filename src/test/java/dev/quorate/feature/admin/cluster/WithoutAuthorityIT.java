@@ -108,7 +108,7 @@ class WithoutAuthorityIT {
         Program.Result result = program().runScript(line + " --yes");
 
         assertThat(result.status()).as(line).isNotZero();
-        assertThat(result.errorText()).contains("pki import").doesNotContain("from a host");
+        assertThat(result.errorText()).contains("pki import");
         assertThat(directory.file()).hasContent(before);
         assertThat(directory.operations()).doesNotExist();
         assertThat(directory.pki()).doesNotExist();

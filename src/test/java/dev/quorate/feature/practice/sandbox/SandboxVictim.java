@@ -5,8 +5,10 @@ import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.testing.TestRuns;
+import dev.quorate.testing.Waits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 public final class SandboxVictim {
 
     private static final int KILLED = 128 + 9;
+    private static final String BEGUN = "begun";
 
     private SandboxVictim() {}
 
@@ -29,10 +32,13 @@ public final class SandboxVictim {
         return status == KILLED;
     }
 
-    /** Kills it after some time, whatever it is doing then. */
+    /** Kills it some time after it has begun, whatever it is doing then. */
     static void diesAfter(Path directory, Duration time) throws IOException, InterruptedException {
         Process console = start(directory, "never");
-        console.waitFor(time.toMillis(), TimeUnit.MILLISECONDS);
+        Waits.await("the beginning").until(() -> !console.isAlive() || Files.exists(directory.resolve(BEGUN)));
+        if (console.waitFor(time.toMillis(), TimeUnit.MILLISECONDS) && console.exitValue() != 0) {
+            throw new AssertionError("the console ended with " + console.exitValue());
+        }
         console.destroyForcibly().waitFor();
     }
 
@@ -56,6 +62,7 @@ public final class SandboxVictim {
         SandboxConsole console = new SandboxConsole(Path.of(arguments[0]), SandboxIT.ENVIRONMENT);
         KnownCluster cluster = console.sandbox().wanted(new SandboxRequest(Optional.of(3), Optional.empty()));
         console.sandbox().keep(cluster);
+        Files.writeString(Path.of(arguments[0], BEGUN), "");
         TestRuns.change(console.operations(), cluster, new SandboxUp((_, _) -> {}), killer(arguments[1]));
         System.exit(0);
     }

@@ -144,9 +144,8 @@ class ContainerRepairsE2E {
             console.run("cluster restart prod --yes");
             console.run("snapshot schedule --cluster prod --every 1h --yes");
             String doctor = console.console().run("doctor", "--cluster", "prod").output();
-            System.out.println(doctor);
 
-            assertThat(doctor).doesNotContain("on a volume", "drift");
+            assertThat(doctor).isNotBlank().doesNotContain("on a volume", "drift");
             assertThat(cluster.shell("etcd2", "ls /var/backups/etcd/prod")).contains("prod-etcd2-");
             assertThat(console.run("host logs --cluster prod --hosts etcd2 --since 10m")
                             .output())

@@ -88,7 +88,7 @@ class RecoverE2E {
                     .contains("kept");
             assertThat(cluster.console().run("cluster", "lint").output()).contains("the peer port is unencrypted");
             assertThat(cluster.refused("pki rotate-ca --yes")).contains("do not use certificates");
-            assertThat(cluster.run("cluster plan").output()).doesNotContain("restart member");
+            assertThat(cluster.run("cluster plan").output()).doesNotContain("Restart ");
             cluster.run("cluster drift");
             assertAHookIsFoundBeforeTheRemoval(cluster);
             assertHashCoversTheBump(cluster);

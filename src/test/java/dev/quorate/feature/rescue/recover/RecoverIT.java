@@ -228,8 +228,9 @@ class RecoverIT {
         String standard = Files.readString(configuration);
         Files.writeString(configuration, standard + "force-new-cluster: true\n");
         host.services().restart("etcd");
-        new Polling(Sleeper.real(), Duration.ofSeconds(10), Duration.ofSeconds(1))
-                .until(() -> program().runScript("recover").output().contains("then: recover member etcd2"));
+        Waits.await("the advice")
+                .untilAsserted(() ->
+                        assertThat(program().runScript("recover").output()).contains("then: recover member etcd2"));
         Files.writeString(configuration, standard);
 
         assertThat(program()

@@ -84,6 +84,7 @@ class TotalLossIT {
                     "%s: %d writes/s, %d lost, %d ms, %d MB%n",
                     kind, perSecond, lost, time.toMillis(), memory / 1_000_000);
             TimeBounds.measure("writes missing from " + kind + " after all is killed", time, bound);
+            assertThat(lost).as("writes that the backup lacks").isLessThan(9_500);
             assertThat(memory).isLessThan(200_000_000);
         } finally {
             writers.forEach(SteadyWriter::close);
