@@ -7,12 +7,9 @@ import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The recoveries of certificates and logins. */
-@Tag("hosts")
-@Tag("long")
 class KilledAccessRecoveryE2E extends KilledRecoveries {
 
     @Test

@@ -3,12 +3,9 @@ package dev.quorate.change.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The recoveries that give members other data. */
-@Tag("hosts")
-@Tag("long")
 class KilledDataRecoveryE2E extends KilledRecoveries {
 
     @Test

@@ -3,12 +3,9 @@ package dev.quorate.change.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The recoveries of a lost quorum. */
-@Tag("hosts")
-@Tag("long")
 class KilledQuorumRecoveryE2E extends KilledRecoveries {
 
     @Test

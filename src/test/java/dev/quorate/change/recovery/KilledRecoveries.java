@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The console gets SIGKILL after every step of a recovery, and is started again. Each subclass has a cluster of its own, so that they can
  * run at the same time. {@code RecoveryIT} has the case that runs in CI.
  */
+@Tag("hosts")
+@Tag("long")
 @Timeout(1800)
 abstract class KilledRecoveries {
     private static final String SUMS =
