@@ -6,13 +6,12 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.binary.EtcdProgram;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,7 +25,6 @@ public record RestoreTool(Path path, EtcdVersion version) {
     private static final Duration LIMIT = Duration.ofHours(2);
     private static final String ERROR = "Error: ";
 
-    private static final Pattern VERSION = Pattern.compile("(?m)^etcd(?:utl|ctl) version: (\\S+)");
     private static final EtcdVersion FIRST_ETCDUTL = new EtcdVersion(3, 5, 0);
     private static final EtcdVersion FIRST_BUMP = new EtcdVersion(3, 5, 10);
     private static final EtcdVersion FIRST_BUMP_OF_ETCDCTL = new EtcdVersion(3, 4, 27);
@@ -46,14 +44,9 @@ public record RestoreTool(Path path, EtcdVersion version) {
     }
 
     private static Optional<RestoreTool> at(Path path, Host host) throws InterruptedException {
-        ShellCommand ask = ShellCommand.reads("env", "ETCDCTL_API=3", path, "version");
-        host.survey(List.of(() -> host.files().exists(path), () -> host.run(ask)));
-        if (!host.files().exists(path)) {
-            return Optional.empty();
-        }
-        Matcher version = VERSION.matcher(host.run(ask).text());
-        return version.find()
-                ? EtcdVersion.parse(version.group(1)).map(number -> new RestoreTool(path, number))
+        host.survey(List.of(() -> host.files().exists(path), () -> EtcdProgram.versionOfTool(host, path)));
+        return host.files().exists(path)
+                ? EtcdProgram.versionOfTool(host, path).map(version -> new RestoreTool(path, version))
                 : Optional.empty();
     }
 
