@@ -2,6 +2,7 @@
 # shellcheck shell=bash
 
 # Each line has a name and Failsafe's patterns. A test belongs to the first part that matches it, so every test is in exactly one.
+# The last patterns also match nested classes.
 readonly long_parts='kills Killed*RecoveryE2E
 interruptions InterruptedChangesE2E#*Killed,KilledConsole*,CutOff*,TwoConsoles*,RollingChanges*
 failed-changes InterruptedChangesE2E,FailedCommandsOnHostsIT#units,BadChanges*,MemberChanges*
@@ -27,7 +28,7 @@ recovery **/recover/**/*,**/change/**/*,**/releases/*
 adoption Inherited*,Adopt*,OtherEtcd*,Team*
 clusters **/admin/**/*
 etcdctl **/etcdctl/*
-other **/*IT,**/*E2E'
+other **/*IT*,**/*E2E*'
 
 long_part_names() { cut -d' ' -f1 <<<"$long_parts" | paste -sd' '; }
 
