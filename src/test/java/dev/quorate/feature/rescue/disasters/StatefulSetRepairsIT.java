@@ -128,7 +128,7 @@ class StatefulSetRepairsIT {
     void rebuildsADamagedMember(Chart chart) throws Exception {
         install(chart, 3, false, fault(Kind.FLIP, Part.DATABASE, 0, 0));
 
-        rescue();
+        assertThat(rescue()).isNotEmpty();
     }
 
     @Tag("long")

@@ -47,6 +47,7 @@ class GeneratedReplacementsIT {
         Program.Result replacement = cluster.console().run("member", "replace", "etcd3", "prod", "--yes");
 
         System.out.println(variant + ": " + (replacement.status() == 0 ? "replaced" : replacement.errorText()));
+        assertThat(replacement.text()).doesNotContain("internal error");
         assertThat(hosts.shell("etcd3", "pidof etcd || true").equals(process))
                 .as(replacement.text())
                 .isEqualTo(replacement.status() != 0);
