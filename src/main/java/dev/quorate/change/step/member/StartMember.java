@@ -138,7 +138,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
                 .survey(List.of(
                         () -> UnitHook.refusalOfErasure(node),
                         () -> node.files().exists(node.data()),
-                        new LogCheck(node)::refusalIfMissing,
+                        new LogGuard(node)::refusalIfMissing,
                         new StartGuard(node)::exists));
     }
 
@@ -153,7 +153,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
                             + ", although it is a member of the cluster",
                     Hint.diagnose("run 'recover' to see how to rebuild the member")));
         }
-        Optional<StepState.Blocked> withoutLog = new LogCheck(node).refusalIfMissing();
+        Optional<StepState.Blocked> withoutLog = new LogGuard(node).refusalIfMissing();
         if (withoutLog.isPresent() || cluster.isEmpty()) {
             return withoutLog;
         }
@@ -196,7 +196,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
                     Hint.diagnose("run 'recover' to see how to keep the data")));
         }
         Optional<StepState.Blocked> byHook = UnitHook.refusal(node);
-        var log = new LogCheck(node);
+        var log = new LogGuard(node);
         Optional<StepState.Blocked> refusal = byHook.isPresent() ? byHook : log.refusalIfMissing();
         return refusal.isPresent() || !deleted ? refusal : log.refusalIfShort();
     }

@@ -58,10 +58,10 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consume
         }
     }
 
-    /** Like {@link LogCheck#refusalIfShort}, but a log that cannot be read does not keep the member down. */
+    /** Like {@link LogGuard#refusalIfShort}, but a log that cannot be read does not keep the member down. */
     Optional<StepState.Blocked> refusalOfShortLog() throws InterruptedException {
         try {
-            return new LogCheck(node).refusalIfShort();
+            return new LogGuard(node).refusalIfShort();
         } catch (OperatorException e) {
             if (!e.failure().refusal().sparesVolume()) {
                 unchecked.accept("not checked whether the write-ahead log of %s is complete: %s"

@@ -46,10 +46,11 @@ class StartMemberTest {
         var step = new StartMember(
                 trial.node(),
                 LivingMembers.living(recovered).at(LivingMembers.three().endpoints()));
-        String note = "not checked whether the cluster was recovered without etcd1: cannot read the log";
+        String ofLog = "not checked whether the write-ahead log of etcd1 is complete: cannot read the log";
+        String ofCluster = "not checked whether the cluster was recovered without etcd1: cannot read the log";
 
-        assertThat(step.inspect()).isEqualTo(StepState.needed("stopped; " + note));
-        assertThat(step.notes()).containsExactly(note);
+        assertThat(step.inspect()).isEqualTo(StepState.needed("stopped; " + ofLog + "; " + ofCluster));
+        assertThat(step.notes()).containsExactly(ofLog, ofCluster);
     }
 
     @Test

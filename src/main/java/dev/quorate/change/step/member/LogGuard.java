@@ -9,7 +9,7 @@ import dev.quorate.kernel.plan.StepState;
 import java.util.Optional;
 
 /** Refuses a start with a write-ahead log that etcd accepts although it lacks entries. etcd itself refuses a log that is damaged. */
-record LogCheck(Node node) {
+record LogGuard(Node node) {
 
     /**
      * With a database and no log, etcd would begin a new log and skip its entries as already applied. A member that has not joined
