@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * <p>The layouts are our own scripts, not the tools themselves. They follow kubespray (with {@code etcd-events}), Autobase,
  * Pigsty (with authentication), Debian's package and a wrapper script. {@code scripts/test --hosts} runs the first, and
- * {@code scripts/test --long layouts} the others.
+ * {@code scripts/test --long adoption} the others.
  */
 @Tag("hosts")
 @Timeout(900)
