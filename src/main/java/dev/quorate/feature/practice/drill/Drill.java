@@ -9,7 +9,7 @@ enum Drill {
     HOST_LOST("the host of one member is permanently lost", Victims.FOLLOWER, new HostLoss()),
     QUORUM_LOST("all members except one have lost their disks", Victims.ALL_BUT_ONE, new DiskLoss()),
     ALL_LOST("all hosts are lost, and only a snapshot remains", Victims.ALL, new HostLoss()),
-    NO_SPACE("the database has reached its quota", Victims.FOLLOWER, new FullDatabase()),
+    NO_SPACE("the database has reached its quota", Victims.ALL, new FullDatabase()),
     CERTIFICATES_EXPIRED("all certificates have expired", Victims.ALL, new CertificateExpiry()),
     CA_ROTATED(
             "members trust a new CA that did not sign their certificates", Victims.ALL_BUT_ONE, new WrongAuthority()),

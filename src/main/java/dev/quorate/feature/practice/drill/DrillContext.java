@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What a disaster makes its steps from. */
 record DrillContext(OperationContext cluster, DrillRecord record, DrillTools tools) {
@@ -81,8 +82,18 @@ record DrillContext(OperationContext cluster, DrillRecord record, DrillTools too
     }
 
     Stage crashVictims() {
-        return onVictims(
-                layout -> DrillStep.once("crash member", layout.name(), "kill etcd", () -> crash(layout.node())));
+        return onVictims(DrillContext::crashStep);
+    }
+
+    private static Step crashStep(NodeLayout member) {
+        return DrillStep.once("crash member", member.name(), "kill etcd", () -> crash(member.node()));
+    }
+
+    /** The cluster keeps its quorum. */
+    List<Stage> restartVictimsInTurn() {
+        return victims().stream()
+                .flatMap(victim -> Stream.of(Stage.of(crashStep(victim)), start(List.of(victim)), awaitHealthy()))
+                .toList();
     }
 
     /** Kills a member, and keeps systemd from starting it again. */
@@ -94,9 +105,19 @@ record DrillContext(OperationContext cluster, DrillRecord record, DrillTools too
         services.stop(node.service());
     }
 
-    /** Unlike {@link StartMember}, this is shown by a dry run, in which the members still run. */
+    Stage startStopped() {
+        return Stage.parallel(
+                OperationContext.nodes(cluster.current()),
+                node -> new StartIfStopped(node, new StartMember(node, cluster.etcd())));
+    }
+
     Stage startVictims() {
-        List<StartMember> starts = victims().stream()
+        return start(victims());
+    }
+
+    /** Unlike {@link StartMember}, this is shown by a dry run, in which the members still run. */
+    private Stage start(List<NodeLayout> members) {
+        List<StartMember> starts = members.stream()
                 .map(layout -> new StartMember(layout.node(), cluster.etcd()))
                 .toList();
         // All are compared with the cluster before the first starts, because the disaster may keep that one from

@@ -2,7 +2,6 @@ package dev.quorate.feature.practice.drill;
 
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
@@ -12,24 +11,18 @@ import dev.quorate.change.membership.RemovalStages;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationKind;
-import dev.quorate.change.step.member.ReturningStep;
-import dev.quorate.change.step.member.StartMember;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberRuntime;
-import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
-import dev.quorate.kernel.plan.StepLabel;
-import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.HashVerdict;
 import dev.quorate.session.health.MemberHashes;
 import java.util.List;
-import java.util.Optional;
 
 /** Undoes what is left of a disaster, and removes the keys and the record of its drill. Repairs are kept. */
 record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) implements ClusterOperation {
@@ -61,39 +54,11 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
                 List.of(Stage.parallel(drill.cluster().current(), DrillRules::checkInPlace)),
                 disaster.undo(drill),
                 List.of(
-                        Stage.parallel(
-                                OperationContext.nodes(drill.cluster().current()),
-                                node -> new StartIfStopped(
-                                        node,
-                                        new StartMember(node, drill.cluster().etcd()))),
+                        drill.startStopped(),
                         drill.awaitHealthy(),
                         disaster.alarm().map(type -> disarm(drill, type)).orElse(Stage.NONE),
                         drill.calling("delete keys", prefix, client -> DrillKeys.delete(client, prefix))),
                 new RemovalStages(drill.cluster(), abandoned(drill.cluster()), false).stages());
-    }
-
-    /** Unlike {@link StartMember}, this is not refused in a dry run, in which the data is still moved aside. */
-    private record StartIfStopped(Node node, StartMember start) implements ReturningStep {
-
-        @Override
-        public StepLabel label() {
-            return start.label();
-        }
-
-        @Override
-        public StepState inspect() throws InterruptedException {
-            return node.state() == ServiceStatus.State.RUNNING ? StepState.done() : StepState.needed("not running");
-        }
-
-        @Override
-        public void apply() throws InterruptedException {
-            DrillStep.run(start);
-        }
-
-        @Override
-        public Optional<RunningCluster> returnedTo() {
-            return start.returnedTo();
-        }
     }
 
     private static Stage disarm(DrillContext drill, Alarm.Type type) {

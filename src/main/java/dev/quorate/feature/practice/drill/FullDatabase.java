@@ -2,17 +2,21 @@ package dev.quorate.feature.practice.drill;
 
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.nodeconfig.Setting;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** One member gets a small quota, and a key is overwritten until its history has filled that. */
+/**
+ * The members get a small quota, and a key is overwritten until its history has filled that. All get the same, because otherwise
+ * the diagnosis would name the difference as the cause.
+ */
 record FullDatabase() implements Disaster {
 
     private static final long ROOM = 8 * 1024 * 1024;
@@ -22,34 +26,35 @@ record FullDatabase() implements Disaster {
 
     @Override
     public List<Stage> cause(DrillContext drill) {
-        NodeLayout victim = drill.victims().getFirst();
-        RunningCluster etcd = drill.cluster().etcd(List.of(victim));
-        String name = victim.name();
-        return List.of(
-                Stage.of(DrillStep.once(
+        RunningCluster etcd = drill.cluster().etcd();
+        Pending<Long> quota = Pending.of(false, () -> quota(etcd));
+        return Stage.sequence(
+                List.of(drill.onVictims(victim -> DrillStep.once(
                         "lower quota",
-                        name,
-                        "to 1.5 times its database plus 8 MiB",
+                        victim.name(),
+                        "to 1.5 times the largest database plus 8 MiB",
                         () -> ReplacedFile.configure(
-                                victim, Map.of(Setting.QUOTA_BACKEND_BYTES, Long.toString(quota(etcd)))))),
-                drill.crashVictims(),
-                drill.startVictims(),
-                drill.awaitHealthy(),
-                Stage.of(DrillStep.once(
+                                victim, Map.of(Setting.QUOTA_BACKEND_BYTES, Long.toString(quota.get())))))),
+                drill.restartVictimsInTurn(),
+                List.of(Stage.of(DrillStep.once(
                         "fill database",
-                        name,
+                        drill.name(),
                         "overwrite a key until etcd raises NOSPACE",
-                        () -> fill(etcd, drill.keys()))));
+                        () -> fill(etcd, drill.keys(), quota.get())))));
     }
 
     private static long quota(RunningCluster etcd) {
         try (EtcdClient client = etcd.connect()) {
-            return client.maintenance().status(client.endpoints().getFirst()).dbSize() * 3 / 2 + ROOM;
+            long largest = client.endpoints().stream()
+                    .mapToLong(endpoint -> client.maintenance().status(endpoint).dbSize())
+                    .max()
+                    .orElseThrow();
+            return largest * 3 / 2 + ROOM;
         }
     }
 
-    private static void fill(RunningCluster etcd, DrillKeys keys) {
-        long max = quota(etcd) / DrillKeys.FILLER_BYTES + EXTRA_WRITES;
+    private static void fill(RunningCluster etcd, DrillKeys keys, long quota) {
+        long max = quota / DrillKeys.FILLER_BYTES + EXTRA_WRITES;
         try (EtcdClient client = etcd.connect()) {
             for (long written = 0; written < max; written++) {
                 if (isRefused(client, keys)) {
@@ -72,9 +77,15 @@ record FullDatabase() implements Disaster {
         }
     }
 
+    /** A member is stopped only while all others run. */
     @Override
     public List<Stage> undo(DrillContext drill) {
-        return List.of(drill.onVictims(member -> ReplacedFile.restoreConfiguration(member, drill)));
+        return drill.victims().stream()
+                .flatMap(member -> Stream.of(
+                        drill.startStopped(),
+                        drill.awaitHealthy(),
+                        Stage.of(ReplacedFile.restoreConfiguration(member, drill))))
+                .toList();
     }
 
     @Override
