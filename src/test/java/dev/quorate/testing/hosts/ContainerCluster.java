@@ -97,8 +97,9 @@ public final class ContainerCluster implements AutoCloseable {
             quota-backend-bytes: %4$d
             """;
 
-    /** Advice for members that are still starting. */
-    private static final String DIAGNOSE_AGAIN = "do: (\\(manually\\) wait|recover --(dial|command)-timeout).*";
+    /** Advice for members that are still starting, or that were silent during an election. */
+    private static final String DIAGNOSE_AGAIN =
+            "do: (\\(manually\\) wait|recover --(dial|command)-timeout|host logs).*";
 
     private static final String COMPOSE = "cd /srv/app && docker compose ";
 
