@@ -109,7 +109,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 new HostsFeature(shared),
                 new AuditFeature(shared),
                 new SandboxFeature(shared),
-                new DrillFeature(shared, snapshots::save, UpgradeFeature::withVersion));
+                new DrillFeature(shared, snapshots::save, UpgradeFeature::withNewestRelease));
     }
 
     private static Feature clusters(SharedServices shared, SnapshotFeature snapshots, StatusFeature status) {

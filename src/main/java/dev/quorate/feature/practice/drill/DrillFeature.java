@@ -13,10 +13,12 @@ import java.util.function.BiFunction;
 /**
  * Commands that break a cluster for practice.
  *
- * @param withVersion returns a cluster with another version of etcd, only in memory
+ * @param withNewestRelease returns a cluster with the newest available patch release of another version, only in memory
  */
 public record DrillFeature(
-        SharedServices shared, SnapshotTaker snapshots, BiFunction<KnownCluster, EtcdVersion, KnownCluster> withVersion)
+        SharedServices shared,
+        SnapshotTaker snapshots,
+        BiFunction<KnownCluster, EtcdVersion, KnownCluster> withNewestRelease)
         implements Feature {
 
     @Override
@@ -25,6 +27,6 @@ public record DrillFeature(
                 new ClusterChoice(shared.stateDirectory(), shared.sessions()),
                 () -> new DrillRunner(shared.operationsOnLostHosts(), shared.clients(), shared.clock()),
                 invocation -> new DrillTools(
-                        snapshots, withVersion, shared.passphrases().once(invocation))));
+                        snapshots, withNewestRelease, shared.passphrases().once(invocation))));
     }
 }

@@ -9,10 +9,10 @@ import java.util.function.BiFunction;
 /**
  * What drills need from other features and from the operator.
  *
- * @param withVersion returns a cluster with another version of etcd, only in memory
+ * @param withNewestRelease returns a cluster with the newest available patch release of another version, only in memory
  * @param passphrases for the CA's key, if it is encrypted
  */
 record DrillTools(
         SnapshotTaker snapshots,
-        BiFunction<KnownCluster, EtcdVersion, KnownCluster> withVersion,
+        BiFunction<KnownCluster, EtcdVersion, KnownCluster> withNewestRelease,
         PassphraseSource passphrases) {}

@@ -22,7 +22,7 @@ record PartialUpgrade() implements Disaster {
     @Override
     public List<Stage> cause(DrillContext drill) {
         OperationContext old = drill.cluster();
-        KnownCluster upgraded = drill.tools().withVersion().apply(old.cluster(), next(old.spec()));
+        KnownCluster upgraded = drill.tools().withNewestRelease().apply(old.cluster(), next(old.spec()));
         List<NodeLayout> all = upgraded.layouts(old.hosts());
         List<NodeLayout> victims = all.stream()
                 .filter(layout -> drill.record().victims().contains(layout.name()))

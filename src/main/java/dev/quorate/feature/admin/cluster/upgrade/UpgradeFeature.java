@@ -13,9 +13,10 @@ import java.util.List;
 /** Commands that upgrade and downgrade a running cluster. */
 public record UpgradeFeature(SharedServices shared, SnapshotTaker snapshots) implements Feature {
 
-    /** Returns {@code cluster} with another version of etcd in its file, only in memory. */
-    public static KnownCluster withVersion(KnownCluster cluster, EtcdVersion version) {
-        return new VersionedFile(cluster).with(version);
+    /** Returns {@code cluster} with {@code latest} in its file, or with the newest earlier patch release that this machine can install. Nothing is saved. */
+    public static KnownCluster withNewestRelease(KnownCluster cluster, EtcdVersion latest) {
+        var file = new VersionedFile(cluster);
+        return file.with(file.newestPresent(latest, 0));
     }
 
     @Override

@@ -63,7 +63,7 @@ record VersionedFile(KnownCluster cluster) {
                 .toList();
     }
 
-    private EtcdVersion newestPresent(EtcdVersion wanted, int oldestPatch) {
+    EtcdVersion newestPresent(EtcdVersion wanted, int oldestPatch) {
         for (int patch = wanted.patch(); patch >= oldestPatch; patch--) {
             var version = new EtcdVersion(wanted.major(), wanted.minor(), patch);
             if (sourceOf(version).map(VersionedFile::exists).orElse(true)) {
