@@ -44,8 +44,8 @@ class TeamsManualE2E {
             HostedCluster colleague = emptyHome();
 
             run(colleague, section("Join a cluster"));
-            run(emptyHome(), section("Apply the cluster file from CI"));
             run(owner, section("Keep an encrypted copy of the CA"));
+            runJobs(section("Apply the cluster file from CI").toList());
             Path taken = copyOfKeys();
             run(owner, section("If somebody leaves"));
             assertLockedOut(taken, owner);
@@ -65,6 +65,14 @@ class TeamsManualE2E {
             successor.assertNoDrift();
         }
         assertThat(executed).containsAll(page.indentedLines().toList());
+    }
+
+    /** The second job issues certificates, so it joins the cluster before anything else. */
+    private void runJobs(List<String> commands) throws IOException {
+        int joining = commands.indexOf("cluster adopt --hosts 10.0.0.1");
+        List<String> applying = commands.subList(0, joining);
+        run(emptyHome(), applying.stream());
+        run(emptyHome(), Stream.concat(commands.stream().skip(joining), applying.stream()));
     }
 
     private Stream<String> section(String title) {
