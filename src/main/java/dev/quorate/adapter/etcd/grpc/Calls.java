@@ -57,7 +57,7 @@ record Calls(
         if (rpc.effect() == Rpc.Effect.WRITE) {
             refuseInDryRun(rpc, request);
         }
-        TracedRequests.sent(rpc, request);
+        TracedRequests.sent(rpc, (MessageOrBuilder) request);
         try {
             return untilAnswered(rpc, request);
         } catch (CallFailedException e) {
@@ -73,7 +73,7 @@ record Calls(
 
     /** @throws OperatorException if this client is read-only, or the line is only being explained */
     <Q> void refuseInDryRun(Rpc<Q, ?> rpc, Q request) {
-        TracedRequests.withhold(rpc, request);
+        TracedRequests.withhold(rpc, (MessageOrBuilder) request);
         if (settings.readOnly()) {
             String what = "dry run: this command's first change would be to "
                     + new RequestDescription((MessageOrBuilder) request).of(rpc.name());

@@ -51,9 +51,10 @@ final class RangeStream implements AutoCloseable {
             if (channels.withoutStreams(start.channel().endpoint())) {
                 return Optional.empty();
             }
-            TracedRequests.sent(Rpc.read(METHOD), request);
+            var message = Requests.range(request);
+            TracedRequests.sent(Rpc.read(METHOD), message);
             var stream = ResponseStream.open(start, METHOD, CallOptions.DEFAULT);
-            stream.send(Requests.range(request));
+            stream.send(message);
             stream.finish();
             return Optional.of(new RangeStream(stream, channels, calls.commandTimeout()));
         } catch (CallFailedException e) {

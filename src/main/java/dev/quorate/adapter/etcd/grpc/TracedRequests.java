@@ -15,12 +15,12 @@ import java.util.stream.Collectors;
 final class TracedRequests {
     private TracedRequests() {}
 
-    static void sent(Rpc<?, ?> rpc, Object request) {
+    static void sent(Rpc<?, ?> rpc, MessageOrBuilder request) {
         CommandTrace.current().ifPresent(trace -> trace.sent(described(rpc, request)));
     }
 
     /** @throws OperatorException if the line is being traced, so that {@code request} is not sent */
-    static void withhold(Rpc<?, ?> rpc, Object request) {
+    static void withhold(Rpc<?, ?> rpc, MessageOrBuilder request) {
         Optional<CommandTrace> trace = CommandTrace.current();
         if (trace.isPresent()) {
             trace.get().withheld(described(rpc, request));
@@ -28,8 +28,8 @@ final class TracedRequests {
         }
     }
 
-    private static CommandTrace.Request described(Rpc<?, ?> rpc, Object request) {
-        return new CommandTrace.Request(rpc.name(), fields((MessageOrBuilder) request));
+    private static CommandTrace.Request described(Rpc<?, ?> rpc, MessageOrBuilder request) {
+        return new CommandTrace.Request(rpc.name(), fields(request));
     }
 
     private static String fields(MessageOrBuilder message) {
