@@ -58,7 +58,7 @@ members 3 ctl
 agree 3 3.7.5 ctl
 
 # Login shells: only users who can read the key get the variables.
-own() { env -u ETCDCTL_API su - "$1" -c "$2"; }
+own() { env -u ETCDCTL_API su -s /bin/bash - "$1" -c "$2"; }
 same "members that root sees" "$(own root 'etcdctl member list 2>/dev/null' | grep -c ', started, ')" 3
 fails "others read it" runuser -u guest -- test -r $pki/etcdctl-key.pem
 same "what others are told" "$(own guest 'env | grep ETCDCTL_')" ""
