@@ -33,9 +33,11 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.model.spec.file.ClusterText;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -287,15 +289,21 @@ public record OperationContext(
     public Stage updateFile(UnaryOperator<ClusterText> change) {
         String text = change.apply(new ClusterText(cluster.document().text())).text();
         AppliedSettings after = cluster.applied().amended(cluster.draft().changesTo(text));
+        var journal = new AppliedJournal(clusterDirectory()).changes(cluster.applied(), after);
         // The journal comes last: until it has the change, the same command makes it again.
-        return Stage.oneByOne(Stream.concat(writeFiles(text), record(after)).toList(), step -> step);
+        return Stage.oneByOne(Stream.concat(writeFiles(text), record(journal)).toList(), step -> step);
     }
 
     /** Like {@link #updateFile()}, for a change that the hosts have yet to get. The file becomes the target of the operation. */
     public Stage updateFileToApply() {
-        AppliedSettings after = cluster.applied().towards(cluster.document());
+        AppliedJournal.Retargeting journal =
+                new AppliedJournal(clusterDirectory()).towards(cluster.applied(), cluster.document());
         return Stage.oneByOne(
-                Stream.concat(record(after), writeFiles(cluster.document().text()))
+                Stream.of(
+                                record(journal.beforeFile()),
+                                writeFiles(cluster.document().text()),
+                                record(journal.afterFile()))
+                        .flatMap(steps -> steps)
                         .toList(),
                 step -> step);
     }
@@ -305,11 +313,9 @@ public record OperationContext(
                 .map(file -> new UpdateClusterFile(tools.here(), file.getKey(), file.getValue()));
     }
 
-    private Stream<Step> record(AppliedSettings after) {
-        return new AppliedJournal(clusterDirectory())
-                .changes(cluster.applied(), after).entrySet().stream()
-                        .map(file ->
-                                new KeepRecord(tools.here(), UpdateClusterFile.TITLE, file.getKey(), file.getValue()));
+    private Stream<Step> record(Map<Path, Optional<String>> changes) {
+        return changes.entrySet().stream()
+                .map(file -> new KeepRecord(tools.here(), UpdateClusterFile.TITLE, file.getKey(), file.getValue()));
     }
 
     /**

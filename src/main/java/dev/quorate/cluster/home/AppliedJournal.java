@@ -94,6 +94,33 @@ public record AppliedJournal(ClusterDirectory directory) {
         changes(before, change.apply(before)).forEach(AppliedJournal::write);
     }
 
+    /**
+     * The {@link #changes} that make a cluster file the target, around the writing of that file. The order makes an interruption harmless:
+     * a new file without a target is only a draft, whereas an old file beside a new target would be an edit that undoes the change.
+     *
+     * @param beforeFile saves what the members run, if only the old file has that
+     */
+    public record Retargeting(Map<Path, Optional<String>> beforeFile, Map<Path, Optional<String>> afterFile) {}
+
+    public Retargeting towards(AppliedSettings before, ClusterDocument file) {
+        Optional<String> target =
+                changes(before, before.towards(file)).getOrDefault(directory.target(), Optional.empty());
+        Map<Path, Optional<String>> present = new LinkedHashMap<>();
+        if (target.isPresent() && !Files.exists(directory.applied())) {
+            texts(before).forEach((path, text) -> present.put(path, Optional.of(text)));
+        }
+        return new Retargeting(present, target.isPresent() ? Map.of(directory.target(), target) : Map.of());
+    }
+
+    /** Makes {@code file} the target. {@code writeFile} saves it as the cluster file. */
+    void retarget(ClusterDocument file, Runnable writeFile) {
+        migrate();
+        Retargeting changes = towards(read(), file);
+        changes.beforeFile().forEach(AppliedJournal::write);
+        writeFile.run();
+        changes.afterFile().forEach(AppliedJournal::write);
+    }
+
     /** See {@link AppliedSettings#abandoned}. An unfinished recovery keeps its target. */
     public void abandonTarget() {
         if (!Files.exists(directory.recovery())) {

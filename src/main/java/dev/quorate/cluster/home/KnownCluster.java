@@ -327,9 +327,13 @@ public record KnownCluster(
     public void keep() {
         if (isNew()) {
             recordApplied(); // what an earlier cluster with this name has left says nothing about this one
+            writeFiles();
         } else {
-            new AppliedJournal(clusterDirectory).update(settings -> settings.towards(document));
+            new AppliedJournal(clusterDirectory).retarget(document, this::writeFiles);
         }
+    }
+
+    private void writeFiles() {
         draft().filesWith(document.text()).forEach((file, text) -> {
             if (!Files.exists(file) || !ClusterFile.read(file).text().equals(text)) {
                 ClusterFile.write(file, text, true);

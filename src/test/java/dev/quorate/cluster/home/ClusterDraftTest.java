@@ -3,6 +3,13 @@ package dev.quorate.cluster.home;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.local.LocalHost;
+import dev.quorate.adapter.remote.local.Supervisor;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationTools;
+import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.session.StateDirectory;
@@ -11,9 +18,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterDraftTest {
 
@@ -170,6 +181,50 @@ class ClusterDraftTest {
         beside("typo: [").keep();
 
         assertThat(directory.file()).hasContent("typo: [");
+    }
+
+    @Test
+    void aChangeWhoseFileCouldNotBeWrittenIsWrittenTheNextTime() throws IOException {
+        Path obstacle = Files.createDirectories(directory.directory().resolve("cluster.yaml.before/in-the-way"));
+        assertThatThrownBy(() -> upgraded().keep()).hasMessageContaining("cannot write");
+        Files.delete(obstacle);
+
+        upgraded().keep();
+
+        assertThat(directory.file()).content().contains("3.6.16");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "1, false", "2, false", "3, false"})
+    void aChangeThatIsKilledWhileItSavesItsFileLeavesNoEditThatUndoesIt(int steps, boolean hasJournal)
+            throws Exception {
+        if (!hasJournal) {
+            Files.delete(directory.applied());
+            Files.delete(directory.target());
+        }
+        for (Step step : savingSteps().subList(0, steps)) {
+            step.apply();
+        }
+
+        for (Step step : savingSteps()) {
+            step.apply();
+        }
+
+        assertThat(directory.file()).content().contains("3.6.16");
+        assertThat(running().spec().etcd().version()).hasToString("3.6.16");
+        assertThat(directory.applied()).hasContent(APPLIED);
+    }
+
+    private KnownCluster upgraded() {
+        return running().draft().takeAll().with(text -> text.with("etcd", "version", "3.6.16"));
+    }
+
+    private List<? extends Step> savingSteps() {
+        Host here = new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real()));
+        var tools = new OperationTools(here, null, null, null, null);
+        return new OperationContext(upgraded(), List.of(), List.of(), _ -> here, tools, _ -> Optional.empty(), "")
+                .updateFileToApply()
+                .steps();
     }
 
     @Test
