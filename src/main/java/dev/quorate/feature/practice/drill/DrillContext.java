@@ -7,11 +7,15 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.QuorumPolicy;
+import dev.quorate.change.step.member.RestartMember;
+import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.restart.RestartOrder;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.MemberSettings;
@@ -21,7 +25,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** What a disaster makes its steps from. */
 record DrillContext(OperationContext cluster, DrillRecord record, DrillTools tools) {
@@ -82,18 +85,20 @@ record DrillContext(OperationContext cluster, DrillRecord record, DrillTools too
     }
 
     Stage crashVictims() {
-        return onVictims(DrillContext::crashStep);
-    }
-
-    private static Step crashStep(NodeLayout member) {
-        return DrillStep.once("crash member", member.name(), "kill etcd", () -> crash(member.node()));
+        return onVictims(
+                member -> DrillStep.once("crash member", member.name(), "kill etcd", () -> crash(member.node())));
     }
 
     /** The cluster keeps its quorum. */
-    List<Stage> restartVictimsInTurn() {
-        return victims().stream()
-                .flatMap(victim -> Stream.of(Stage.of(crashStep(victim)), start(List.of(victim)), awaitHealthy()))
-                .toList();
+    Stage restartVictimsInTurn() {
+        return Stage.oneByOne(
+                OperationContext.nodes(victims()),
+                node -> new RestartMember(
+                        node,
+                        List.of(new RestartOrder(node, Optional.empty())),
+                        cluster.etcd(),
+                        ExpectedVotes.NONE,
+                        RestartRules.DEFAULT));
     }
 
     /** Kills a member, and keeps systemd from starting it again. */
@@ -111,13 +116,9 @@ record DrillContext(OperationContext cluster, DrillRecord record, DrillTools too
                 node -> new StartIfStopped(node, new StartMember(node, cluster.etcd())));
     }
 
-    Stage startVictims() {
-        return start(victims());
-    }
-
     /** Unlike {@link StartMember}, this is shown by a dry run, in which the members still run. */
-    private Stage start(List<NodeLayout> members) {
-        List<StartMember> starts = members.stream()
+    Stage startVictims() {
+        List<StartMember> starts = victims().stream()
                 .map(layout -> new StartMember(layout.node(), cluster.etcd()))
                 .toList();
         // All are compared with the cluster before the first starts, because the disaster may keep that one from

@@ -28,19 +28,19 @@ record FullDatabase() implements Disaster {
     public List<Stage> cause(DrillContext drill) {
         RunningCluster etcd = drill.cluster().etcd();
         Pending<Long> quota = Pending.of(false, () -> quota(etcd));
-        return Stage.sequence(
-                List.of(drill.onVictims(victim -> DrillStep.once(
+        return List.of(
+                drill.onVictims(victim -> DrillStep.once(
                         "lower quota",
                         victim.name(),
                         "to 1.5 times the largest database plus 8 MiB",
                         () -> ReplacedFile.configure(
-                                victim, Map.of(Setting.QUOTA_BACKEND_BYTES, Long.toString(quota.get())))))),
+                                victim, Map.of(Setting.QUOTA_BACKEND_BYTES, Long.toString(quota.get()))))),
                 drill.restartVictimsInTurn(),
-                List.of(Stage.of(DrillStep.once(
+                Stage.of(DrillStep.once(
                         "fill database",
                         drill.name(),
                         "overwrite a key until etcd raises NOSPACE",
-                        () -> fill(etcd, drill.keys(), quota.get())))));
+                        () -> fill(etcd, drill.keys(), quota.get()))));
     }
 
     private static long quota(RunningCluster etcd) {

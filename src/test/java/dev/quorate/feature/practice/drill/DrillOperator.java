@@ -118,8 +118,13 @@ final class DrillOperator {
 
     /** Runs {@code action} when the next drill has written its keys, just before its disaster. */
     void beforeDisaster(Runnable action) {
+        after("Write more sample keys to " + cluster, action);
+    }
+
+    /** Runs {@code action} when the next step whose line contains {@code step} is done. */
+    void after(String step, Runnable action) {
         program.noting(note -> {
-            if (note.contains("Write more sample keys to " + cluster + ": done")) {
+            if (note.contains(step) && note.contains(": done")) {
                 program.noting(_ -> {});
                 action.run();
             }

@@ -7,6 +7,7 @@ import dev.quorate.feature.practice.sandbox.SandboxProcesses;
 import dev.quorate.testing.TestPorts;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.etcd.SlowDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,16 +108,35 @@ class DrillsIT {
         assertThat(operator.pass("quorum-lost")).isPositive();
     }
 
+    @Tag("long")
+    @Test
+    void noSpaceRestartsNoMemberThatTheQuorumNeeds() {
+        List<Long> before = List.of(process("etcd1"), process("etcd2"));
+        String third = Long.toString(process("etcd3"));
+        operator.after("Lower ", () -> Shell.run(home, List.of("kill", "-STOP", third)));
+
+        Program.Result start = operator.attempt("drill start no-space lab --yes");
+        List<Long> after = List.of(process("etcd1"), process("etcd2"));
+        Shell.run(home, List.of("kill", "-CONT", third));
+        operator.run("wait healthy; drill end --yes");
+
+        assertThat(after).as(start.text()).isEqualTo(before);
+        assertThat(start.errorText()).contains("quorum");
+    }
+
+    private static long process(String member) {
+        return SandboxProcesses.below(operator.directory().resolve("members/" + member))
+                .getFirst()
+                .pid();
+    }
+
     /** The mean since the member started is still good. */
     @Test
     void aLeaderWhoseDiskHasBecomeSlowIsToldToHandOver() throws Exception {
         operator.run("put /fast 1;".repeat(100));
         String slow = operator.clients().leader();
-        long pid = SandboxProcesses.below(operator.directory().resolve("members/" + slow))
-                .getFirst()
-                .pid();
         try (var _ = operator.clients().writer();
-                var _ = new SlowDisk(pid, "500ms")) {
+                var _ = new SlowDisk(process(slow), "500ms")) {
             String assessment = operator.attempt("recover --dial-timeout 10s").output();
 
             assertThat(assessment).contains("the leader's disk is slow", "on the leader " + slow);
