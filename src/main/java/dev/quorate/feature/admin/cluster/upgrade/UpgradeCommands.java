@@ -75,12 +75,10 @@ public record UpgradeCommands(
     }
 
     private void change(Invocation invocation, Direction direction) throws Exception {
-        EtcdVersion target = UpgradePath.version(invocation.get(VERSION));
+        KnownCluster cluster = new VersionedFile(choice.cluster(invocation)).withEdits();
+        EtcdVersion target = new VersionedFile(cluster).release(invocation.get(VERSION));
         ChangeOrder.Kind kind = direction == Direction.UP ? ChangeOrder.Kind.UPGRADE : ChangeOrder.Kind.DOWNGRADE;
-        run(
-                invocation,
-                new VersionedFile(choice.cluster(invocation)).withEdits(),
-                new ChangeOrder(kind, List.of(target.toString()), invocation.get(RollingFlags.SOAK)));
+        run(invocation, cluster, new ChangeOrder(kind, List.of(target.toString()), invocation.get(RollingFlags.SOAK)));
     }
 
     void run(Invocation invocation, KnownCluster cluster, ChangeOrder order) throws Exception {

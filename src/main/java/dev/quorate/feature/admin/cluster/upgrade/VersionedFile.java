@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Sets another version of etcd in a cluster file. */
@@ -63,14 +64,26 @@ record VersionedFile(KnownCluster cluster) {
                 .toList();
     }
 
+    /** The release that {@code word} names. For a minor version such as {@code 3.6}, the newest one that this machine can install. */
+    EtcdVersion release(String word) {
+        EtcdVersion named = UpgradePath.version(word);
+        return EtcdVersion.parse(word).or(() -> findPresent(named, 0)).orElse(named);
+    }
+
+    /** @throws OperatorException if no release from {@code oldestPatch} to {@code wanted} can be installed */
     EtcdVersion newestPresent(EtcdVersion wanted, int oldestPatch) {
-        for (int patch = wanted.patch(); patch >= oldestPatch; patch--) {
-            var version = new EtcdVersion(wanted.major(), wanted.minor(), patch);
-            if (sourceOf(version).map(VersionedFile::exists).orElse(true)) {
-                return version;
-            }
-        }
-        throw OperatorException.of(
+        return findPresent(wanted, oldestPatch).orElseThrow(() -> missing(wanted));
+    }
+
+    private Optional<EtcdVersion> findPresent(EtcdVersion wanted, int oldestPatch) {
+        return IntStream.iterate(wanted.patch(), patch -> patch >= oldestPatch, patch -> patch - 1)
+                .mapToObj(patch -> new EtcdVersion(wanted.major(), wanted.minor(), patch))
+                .filter(version -> sourceOf(version).map(VersionedFile::exists).orElse(true))
+                .findFirst();
+    }
+
+    private OperatorException missing(EtcdVersion wanted) {
+        return OperatorException.of(
                 ExitCode.ERROR,
                 "etcd %s would be installed from %s, which does not exist on this machine"
                         .formatted(wanted, sourceOf(wanted).orElseThrow().path()),

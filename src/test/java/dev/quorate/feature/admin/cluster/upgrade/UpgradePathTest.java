@@ -48,7 +48,7 @@ class UpgradePathTest {
     }
 
     @Test
-    void takesThePatchOnTheWayThatThisMachineHasButNeverAnotherTarget(@TempDir Path here) throws IOException {
+    void takesThePatchThatThisMachineHasUnlessOneIsNamed(@TempDir Path here) throws IOException {
         Files.createDirectories(here.resolve("3.6.16-arm64"));
         Files.createDirectories(here.resolve("3.5.30-arm64"));
         ClusterDocument document = ClusterDocument.parse(here.resolve("prod.yaml"), """
@@ -62,5 +62,9 @@ class UpgradePathTest {
         assertThat(file.available(List.of(V3_6_18, V3_5_30))).containsExactly(new EtcdVersion(3, 6, 16), V3_5_30);
         assertThatThrownBy(() -> file.available(List.of(V3_6_18)))
                 .hasMessageContaining("3.6.18-{arch}, which does not exist");
+        assertThat(file.release("3.6")).isEqualTo(new EtcdVersion(3, 6, 16));
+        assertThat(file.release("3.6.18")).isEqualTo(V3_6_18);
+        assertThatThrownBy(() -> UpgradeFeature.withNewestRelease(file.cluster(), new EtcdVersion(3, 7, 5)))
+                .hasMessageContaining("3.7.5-{arch}, which does not exist");
     }
 }
