@@ -53,11 +53,11 @@ record Calls(
      *
      * @throws OperatorException with the reason if there is none
      */
-    <Q, A> A call(Rpc<Q, A> rpc, Q request) {
+    <Q extends MessageOrBuilder, A> A call(Rpc<Q, A> rpc, Q request) {
         if (rpc.effect() == Rpc.Effect.WRITE) {
             refuseInDryRun(rpc, request);
         }
-        TracedRequests.sent(rpc, (MessageOrBuilder) request);
+        TracedRequests.sent(rpc, request);
         try {
             return untilAnswered(rpc, request);
         } catch (CallFailedException e) {
@@ -72,17 +72,18 @@ record Calls(
     }
 
     /** @throws OperatorException if this client is read-only, or the line is only being explained */
-    <Q> void refuseInDryRun(Rpc<Q, ?> rpc, Q request) {
-        TracedRequests.withhold(rpc, (MessageOrBuilder) request);
+    <Q extends MessageOrBuilder> void refuseInDryRun(Rpc<Q, ?> rpc, Q request) {
+        TracedRequests.withhold(rpc, request);
         if (settings.readOnly()) {
             String what = "dry run: this command's first change would be to "
-                    + new RequestDescription((MessageOrBuilder) request).of(rpc.name());
+                    + new RequestDescription(request).of(rpc.name());
             throw new OperatorException(new Failure(what, Hint.NONE, ExitCode.INVALID_INPUT, Refusal.DRY_RUN));
         }
     }
 
     /** Sends {@code request} once, to any endpoint that is ready, without retrying. */
-    <Q, A> A once(Rpc<Q, A> rpc, Q request, Deadline deadline) throws CallFailedException, InterruptedException {
+    <Q extends MessageOrBuilder, A> A once(Rpc<Q, A> rpc, Q request, Deadline deadline)
+            throws CallFailedException, InterruptedException {
         return attempt(rpc, request, choice.connect(this, rpc, Set.of()), deadline);
     }
 
@@ -130,7 +131,8 @@ record Calls(
         return Deadline.after(settings.timeouts().command().toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private <Q, A> A untilAnswered(Rpc<Q, A> rpc, Q request) throws CallFailedException, InterruptedException {
+    private <Q extends MessageOrBuilder, A> A untilAnswered(Rpc<Q, A> rpc, Q request)
+            throws CallFailedException, InterruptedException {
         Retries retries = retries(rpc.effect());
         Set<Endpoint> avoided = new HashSet<>();
         ReadyChannel channel = choice.connect(this, rpc, avoided);
@@ -170,7 +172,7 @@ record Calls(
     }
 
     /** Sends {@code request} once, on {@code channel}. */
-    <Q, A> A attempt(Rpc<Q, A> rpc, Q request, ReadyChannel channel, Deadline deadline)
+    <Q extends MessageOrBuilder, A> A attempt(Rpc<Q, A> rpc, Q request, ReadyChannel channel, Deadline deadline)
             throws CallFailedException, InterruptedException {
         Metadata headers = headers(rpc);
         if (tellsState(rpc)) {
@@ -197,7 +199,7 @@ record Calls(
                 && Set.of("Maintenance.Status", "Cluster.MemberList").contains(rpc.name());
     }
 
-    private static <Q, A> A withoutLogin(
+    private static <Q extends MessageOrBuilder, A> A withoutLogin(
             Rpc<Q, A> rpc, Q request, ReadyChannel channel, Deadline deadline, CallFailedException noLeader)
             throws CallFailedException, InterruptedException {
         try {

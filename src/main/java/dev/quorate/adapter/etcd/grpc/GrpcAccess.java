@@ -1,5 +1,6 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import com.google.protobuf.MessageOrBuilder;
 import dev.quorate.adapter.etcd.Access;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.ResponseHeader;
@@ -183,7 +184,7 @@ record GrpcAccess(Calls calls) implements Access {
                 .getHeader());
     }
 
-    private <Q, A> A write(MethodDescriptor<Q, A> method, Q request) {
+    private <Q extends MessageOrBuilder, A> A write(MethodDescriptor<Q, A> method, Q request) {
         return calls.call(Rpc.write(method), request);
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import com.google.protobuf.MessageOrBuilder;
 import io.grpc.MethodDescriptor;
 import java.util.Optional;
 
@@ -10,7 +11,8 @@ import java.util.Optional;
  * @param needsLeader whether a member that knows no leader is to refuse it at once instead of letting it hang
  * @param since the first etcd version with this call; empty if every version in use has it
  */
-record Rpc<Q, A>(MethodDescriptor<Q, A> method, Effect effect, boolean needsLeader, Optional<Since> since) {
+record Rpc<Q extends MessageOrBuilder, A>(
+        MethodDescriptor<Q, A> method, Effect effect, boolean needsLeader, Optional<Since> since) {
 
     /**
      * The first etcd version that has a call.
@@ -25,11 +27,11 @@ record Rpc<Q, A>(MethodDescriptor<Q, A> method, Effect effect, boolean needsLead
         WRITE
     }
 
-    static <Q, A> Rpc<Q, A> read(MethodDescriptor<Q, A> method) {
+    static <Q extends MessageOrBuilder, A> Rpc<Q, A> read(MethodDescriptor<Q, A> method) {
         return new Rpc<>(method, Effect.READ, true, Optional.empty());
     }
 
-    static <Q, A> Rpc<Q, A> write(MethodDescriptor<Q, A> method) {
+    static <Q extends MessageOrBuilder, A> Rpc<Q, A> write(MethodDescriptor<Q, A> method) {
         return new Rpc<>(method, Effect.WRITE, true, Optional.empty());
     }
 
