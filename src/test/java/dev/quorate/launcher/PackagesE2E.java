@@ -113,8 +113,9 @@ class PackagesE2E {
                         .substring(0, 12));
         host.playReadme();
         host.useBackgroundProcess();
-        assumeTrue(
-                run("git", "-C", CHECKOUT.toString(), "status", "--porcelain").isEmpty(), "the clone differs");
+        assertThat(run("git", "-C", CHECKOUT.toString(), "status", "--porcelain"))
+                .as("uncommitted changes, with which the jars cannot be compared")
+                .isEmpty();
         assertThat(Files.mismatch(jar, CHECKOUT.resolve("target/quorate/quorate.jar")))
                 .as("where the jars of two builds differ")
                 .isEqualTo(-1);

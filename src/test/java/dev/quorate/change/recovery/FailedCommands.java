@@ -84,6 +84,7 @@ final class FailedCommands {
                 IntStream.range(2, 2 * none.sent().size() + 2).boxed().toList());
         Collections.shuffle(cases, random);
         String wanted = System.getProperty("faults", Integer.toString(standard));
+        boolean reached = false;
         for (int number : wanted.equals("all") ? cases : cases.subList(0, Integer.parseInt(wanted))) {
             FailingCommand fault = new FailingCommand(member, number / 2, number % 2 == 1);
             try {
@@ -96,7 +97,9 @@ final class FailedCommands {
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(repair + ": " + fault, e);
             }
+            reached |= fault.number() <= fault.sent().size();
         }
+        assertThat(reached).as("some command of %s has failed", repair).isTrue();
     }
 
     private String check(Repair repair, FailingCommand fault, boolean aborts) throws Exception {

@@ -1,5 +1,7 @@
 package dev.quorate.testing.etcd;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
@@ -25,6 +27,7 @@ public final class WriteLoad implements AutoCloseable {
     private final String prefix = "load/" + System.nanoTime() + "/";
     private final List<SteadyWriter> writers = new ArrayList<>();
     private final List<ProbeResult> withoutQuorum = new CopyOnWriteArrayList<>();
+    private final List<RuntimeException> observerFailures = new CopyOnWriteArrayList<>();
     private final EtcdSettings settings;
     private final EtcdClient observer;
     private final ExecutorService observing;
@@ -75,6 +78,8 @@ public final class WriteLoad implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            observerFailures.add(e);
         }
     }
 
@@ -92,6 +97,7 @@ public final class WriteLoad implements AutoCloseable {
 
     /** Stops writing, and reads what was written. */
     public Figures end() {
+        assertThat(observerFailures).as("failures to count the voters").isEmpty();
         List<String> acknowledged =
                 writers.stream().flatMap(writer -> writer.end().stream()).toList();
         long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
