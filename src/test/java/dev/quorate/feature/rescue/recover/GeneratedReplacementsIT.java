@@ -20,6 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class GeneratedReplacementsIT {
 
+    /** Other seeds may be refused. */
+    private static final long REPLACEABLE = 4;
+
     private static UnitHosts hosts;
 
     @BeforeAll
@@ -33,7 +36,7 @@ class GeneratedReplacementsIT {
     }
 
     static List<Long> seeds() {
-        return SeedList.drawn(GeneratedReplacementsIT.class, 3, 4);
+        return SeedList.drawn(GeneratedReplacementsIT.class, 3, REPLACEABLE);
     }
 
     @ParameterizedTest
@@ -47,6 +50,9 @@ class GeneratedReplacementsIT {
         Program.Result replacement = cluster.console().run("member", "replace", "etcd3", "prod", "--yes");
 
         System.out.println(variant + ": " + (replacement.status() == 0 ? "replaced" : replacement.errorText()));
+        if (seed == REPLACEABLE) {
+            assertThat(replacement.status()).as(replacement.text()).isZero();
+        }
         assertThat(replacement.text()).doesNotContain("internal error");
         assertThat(hosts.shell("etcd3", "pidof etcd || true").equals(process))
                 .as(replacement.text())

@@ -28,6 +28,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("hosts")
 class GeneratedUnitsIT {
 
+    /** Other seeds may be refused. */
+    private static final long RESTORABLE = 178792;
+
     private static UnitHosts hosts;
 
     @TempDir
@@ -44,7 +47,7 @@ class GeneratedUnitsIT {
     }
 
     static List<Long> seeds() {
-        return SeedList.drawn(GeneratedUnitsIT.class, 8, 4, 178792);
+        return SeedList.drawn(GeneratedUnitsIT.class, 8, 4, RESTORABLE);
     }
 
     @Tag("long")
@@ -73,6 +76,9 @@ class GeneratedUnitsIT {
         Optional<String> refusal =
                 odd == OddMember.RESET_HOST ? restore(cluster, "--without", "etcd2") : restore(cluster);
         System.out.println("%d, %s, %s: %s".formatted(seed, odd, UnitVariant.of(seed), refusal.orElse("restored")));
+        if (seed == RESTORABLE) {
+            assertThat(refusal).isEmpty();
+        }
     }
 
     @Test
