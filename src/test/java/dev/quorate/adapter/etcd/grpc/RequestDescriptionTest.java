@@ -66,7 +66,7 @@ class RequestDescriptionTest {
 
     private static String described(MethodDescriptor<?, ?> method) {
         var marshaller = (MethodDescriptor.PrototypeMarshaller<?>) method.getRequestMarshaller();
-        return new RequestDescription((MessageOrBuilder) marshaller.getMessagePrototype())
-                .of(Rpc.write(method).name());
+        String name = method.getFullMethodName().replace("etcdserverpb.", "").replace('/', '.');
+        return new RequestDescription((MessageOrBuilder) marshaller.getMessagePrototype()).of(name);
     }
 }
