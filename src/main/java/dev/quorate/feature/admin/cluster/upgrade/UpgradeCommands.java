@@ -75,8 +75,13 @@ public record UpgradeCommands(
     }
 
     private void change(Invocation invocation, Direction direction) throws Exception {
+        EtcdVersion latest = UpgradePath.version(invocation.get(VERSION));
         KnownCluster cluster = new VersionedFile(choice.cluster(invocation)).withEdits();
         EtcdVersion target = new VersionedFile(cluster).release(invocation.get(VERSION));
+        if (!target.equals(latest)) {
+            invocation.note("using etcd %s: etcd.source is a path on this machine, which does not have %s"
+                    .formatted(target, latest));
+        }
         ChangeOrder.Kind kind = direction == Direction.UP ? ChangeOrder.Kind.UPGRADE : ChangeOrder.Kind.DOWNGRADE;
         run(invocation, cluster, new ChangeOrder(kind, List.of(target.toString()), invocation.get(RollingFlags.SOAK)));
     }
