@@ -187,7 +187,7 @@ class TurnOnTlsIT {
     }
 
     private void run(LocalCluster cluster, PlanListener listener) {
-        KnownCluster known = cluster.known();
+        KnownCluster known = TurnOnTls.start(cluster.known());
         ClusterOperation up = TurnOnTls.orElse(new ClusterUp(PlanOptions.NONE), known, changed -> {
             EtcdSettings settings = cluster.operations().access().connection(changed);
             console()
