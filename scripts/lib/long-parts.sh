@@ -18,7 +18,9 @@ takeovers UnfinishedChangesIT,GeneratedDisastersOnHostsIT
 histories ClusterHistoriesIT
 mechanical **/disasters/*
 drills DrillsOnHostsE2E#*35,DrillsIT
-drills-37 DrillsOnHostsE2E#*37,Patroni*
+drills-37 DrillsOnHostsE2E#*37
+patroni-recovery PatroniRecoveryIT
+patroni Patroni*
 drills-undone DrillsOnHostsE2E,**/launcher/*
 salvage GeneratedDamageIT#saves*
 damage **/copies/*,**/format/**/*
