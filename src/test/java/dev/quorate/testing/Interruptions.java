@@ -18,6 +18,11 @@ public final class Interruptions {
     /** A process that moves keeps its directory, so each run writes the shared record there before it removes the old files. */
     private static final String REMOVAL = "remove files";
 
+    /** The hosts are believed over a phase that no member has reached, so the run after this step records it again. */
+    private static final String TLS_PHASE = "record TLS phase";
+
+    private static final int MAX_RUNS = 200;
+
     private final List<String> steps = new ArrayList<>();
 
     /** Runs an operation with a listener. */
@@ -35,10 +40,12 @@ public final class Interruptions {
     }
 
     public void runToTheEnd(Run operation) {
-        boolean complete = false;
-        while (!complete) {
-            complete = runs(operation);
+        for (int run = 0; run < MAX_RUNS; run++) {
+            if (runs(operation)) {
+                return;
+            }
         }
+        throw new AssertionError("the operation is not complete after %d runs: %s".formatted(MAX_RUNS, steps));
     }
 
     private boolean runs(Run operation) {
@@ -66,9 +73,18 @@ public final class Interruptions {
             if (outcome.changed()) {
                 String title = outcome.step().title();
                 String step = title + " on " + outcome.step().target();
-                changed |= !title.equals(SNAPSHOT) && !(title.equals(REMOVAL) && steps.contains(step));
+                changed |= !isRepeatedByEachRun(title, step);
                 steps.add(step);
             }
+        }
+
+        private boolean isRepeatedByEachRun(String title, String step) {
+            return switch (title) {
+                case SNAPSHOT -> true;
+                case REMOVAL -> steps.contains(step);
+                case TLS_PHASE -> !steps.isEmpty() && steps.getLast().equals(step);
+                default -> false;
+            };
         }
     }
 
