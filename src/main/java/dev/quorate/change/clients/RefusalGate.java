@@ -10,7 +10,6 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.ClientConnection;
 import dev.quorate.cluster.clients.ClientSurvey;
-import dev.quorate.cluster.clients.RefusalReason;
 import dev.quorate.cluster.clients.RefusedClient;
 import dev.quorate.cluster.clients.UnloggedRefusals;
 import dev.quorate.cluster.hosts.HostReply;
@@ -50,7 +49,6 @@ public final class RefusalGate implements StepGate {
     private static final int MAX_LISTED = 3;
 
     private final List<Node> members;
-    private final boolean changesUrls;
     private final Polling toReconnect;
     private final Hint wayBack;
     private final Clock clock;
@@ -64,13 +62,8 @@ public final class RefusalGate implements StepGate {
     public static RefusalGate of(ClusterOperation operation, OperationContext cluster, PlanListener listener) {
         boolean watched = !operation.isRecovery() && !cluster.cluster().isNew();
         boolean risky = watched && operation.clientChanges(cluster).stream().anyMatch(ClientChange::mayRefuseClients);
-        boolean changesUrls = watched
-                && (cluster.cluster().isSwitchingToTls()
-                        || cluster.all().stream()
-                                .anyMatch(member -> member.move().isPresent()));
         return new RefusalGate(
                 watched ? ClientStages.serving(cluster) : List.of(),
-                changesUrls,
                 new Polling(cluster.tools().pause(), risky ? TO_RECONNECT : Duration.ZERO, Duration.ofSeconds(1)),
                 Hint.fix("to go back, " + operation.wayBackForClients(cluster.cluster()))
                         .plus("; ", Hint.repeat("to continue, update the client and run the command again")),
@@ -78,19 +71,9 @@ public final class RefusalGate implements StepGate {
                 listener);
     }
 
-    /**
-     * @param changesUrls whether a port may begin to require TLS
-     * @param toReconnect how long to wait for the clients of a restarted member to try it again
-     */
-    RefusalGate(
-            List<Node> members,
-            boolean changesUrls,
-            Polling toReconnect,
-            Hint wayBack,
-            Clock clock,
-            PlanListener listener) {
+    /** @param toReconnect how long to wait for the clients of a restarted member to try it again */
+    RefusalGate(List<Node> members, Polling toReconnect, Hint wayBack, Clock clock, PlanListener listener) {
         this.members = List.copyOf(members);
-        this.changesUrls = changesUrls;
         this.toReconnect = toReconnect;
         this.wayBack = wayBack;
         this.clock = clock;
@@ -245,16 +228,11 @@ public final class RefusalGate implements StepGate {
                     .filter(line -> !changed.getValue().contains(line))
                     .toList();
             RefusedClient.in(changed.getKey().name(), lines).stream()
-                    .filter(each -> addresses.contains(each.source()) && each.isLockedOut() && !isOwnProbe(each))
+                    .filter(each -> addresses.contains(each.source()) && each.isLockedOut())
                     .filter(each -> !earlierRefusals.contains(List.of(each.source(), each.reason())))
                     .forEach(refused::add);
         }
         return refused;
-    }
-
-    /** When a restart breaks off a handshake, Quorate tries the port without TLS. A client that was served has no reason to begin that. */
-    private boolean isOwnProbe(RefusedClient refusal) {
-        return !changesUrls && refusal.reason() == RefusalReason.NO_TLS && refusal.mayBeOwn();
     }
 
     private static Set<String> addresses(Stream<ClientConnection> connections) {

@@ -109,42 +109,19 @@ class RefusalGateTest {
         assertThat(warnings).singleElement().asString().contains("has not come back: 10.0.0.7");
     }
 
-    @ParameterizedTest
-    @CsvSource({"127.0.0.1, false, 0", "127.0.0.1, true, 1", "192.0.2.7, false, 1"})
-    void twoConnectionsWithoutTlsAreOwnProbesOnlyFromThisMachineAndIfNoUrlChanges(
-            String client, boolean changesUrls, int reported) throws Exception {
-        host.withService(node.service(), ServiceStatus.State.RUNNING)
-                .answeringBeginning("sh -c", "client " + client + " 4000\n")
-                .withLog("started");
-        RefusalGate gate = gate(node, changesUrls, new Polling(_ -> {}, Duration.ZERO, Duration.ZERO));
-        gate.before(new Restart());
-
-        host.withLog(withoutTls(client + ":4001"), withoutTls(client + ":4002"));
-        gate.finish();
-
-        assertThat(warnings).hasSize(reported).allMatch(warning -> warning.contains("it does not use TLS"));
-    }
-
-    private static String withoutTls(String source) {
-        return """
-                {"msg":"rejected connection on client endpoint","remote-addr":"%s",\
-                "error":"tls: first record does not look like a TLS handshake"}""".formatted(source);
-    }
-
     private RefusalGate afterItsClientHasLeft(Node member) throws InterruptedException {
         host.withService(node.service(), ServiceStatus.State.RUNNING)
                 .answeringBeginning("sh -c", "client 10.0.0.7 4000\n")
                 .withLog("started");
-        RefusalGate gate = gate(member, false, new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1)));
+        RefusalGate gate = gate(member, new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1)));
         gate.before(new Restart());
         host.answeringBeginning("sh -c", "");
         return gate;
     }
 
-    private RefusalGate gate(Node member, boolean changesUrls, Polling toReconnect) {
+    private RefusalGate gate(Node member, Polling toReconnect) {
         return new RefusalGate(
                 List.of(member),
-                changesUrls,
                 toReconnect,
                 Hint.fix("go back"),
                 Clock.systemUTC(),
@@ -152,7 +129,7 @@ class RefusalGateTest {
     }
 
     private void restart() throws InterruptedException {
-        RefusalGate gate = gate(node, false, new Polling(_ -> {}, Duration.ZERO, Duration.ZERO));
+        RefusalGate gate = gate(node, new Polling(_ -> {}, Duration.ZERO, Duration.ZERO));
         gate.before(new Restart());
         gate.finish();
     }
