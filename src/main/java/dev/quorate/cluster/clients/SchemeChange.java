@@ -55,12 +55,19 @@ public record SchemeChange(List<String> endpoints, Optional<Path> authority, boo
         String alone = certificate && !mutual
                 ? " It cannot use a CA file without a certificate, so create one with 'pki issue NAME --profile client'."
                 : "";
-        return Optional.of("At the stop, %s%s. Then %s.%s Without etcd, it %s."
+        // Members advertise plain URLs until their last restart. A refused request to one of them halts the switch.
+        Optional<String> setting = application.settingAgainstDiscovery();
+        String pin = setting.map(name -> " Also set " + name + " to true, or it goes back to the plain URLs.")
+                .orElse("");
+        String unpin = setting.map(name -> " After the switch, remove " + name + " and restart it in the same way.")
+                .orElse("");
+        return Optional.of("At the stop, %s%s.%s Then %s.%s Without etcd, it %s."
                 .formatted(
                         application.toUse(endpoints),
                         files.isEmpty() ? "" : ", and name the files in " + files,
+                        pin,
                         application.toRestart(),
-                        gateway + alone,
+                        gateway + alone + unpin,
                         application.withoutEtcd()));
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.model.application;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /** The applications that Quorate recognizes, and how each behaves as a client of etcd. */
@@ -210,6 +211,11 @@ public enum Application {
     /** The longest time until it knows a new member, if its leases last {@code ttl}; zero if it never finds out by itself. */
     public Duration discoveryInterval(Duration ttl) {
         return has(Trait.DISCOVERS_MEMBERS) ? ttl.multipliedBy(10) : Duration.ZERO;
+    }
+
+    /** The setting that, if true, makes it use only the endpoints that it was given. Empty if it always does. */
+    public Optional<String> settingAgainstDiscovery() {
+        return this == PATRONI ? Optional.of("use_proxies") : Optional.empty();
     }
 
     /** What it does when it cannot use etcd, to follow its title: {@code demotes its primary}. */

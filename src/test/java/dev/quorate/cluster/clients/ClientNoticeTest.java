@@ -26,6 +26,12 @@ class ClientNoticeTest {
     }
 
     @Test
+    void onlyAClientThatDiscoversMembersIsKeptFromThePlainUrls() {
+        assertThat(notice(SERVER_ONLY, Application.PATRONI)).contains("set use_proxies to true", "remove use_proxies");
+        assertThat(notice(SERVER_ONLY, Application.VAULT)).doesNotContain("plain URLs");
+    }
+
+    @Test
     void calicoIsRestartedForANewCertificate() {
         assertThat(notice(new TrustChange(TrustChange.Kind.DROP_AUTHORITY, Path.of("ca.crt")), Application.CALICO))
                 .contains("restart calico-node")

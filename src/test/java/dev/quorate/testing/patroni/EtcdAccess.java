@@ -36,6 +36,12 @@ public record EtcdAccess(Map<String, String> settings) {
         return new EtcdAccess(changed);
     }
 
+    public EtcdAccess without(String setting) {
+        Map<String, String> changed = new TreeMap<>(settings);
+        changed.remove(setting);
+        return new EtcdAccess(changed);
+    }
+
     String yaml() {
         return settings.entrySet().stream()
                 .map(setting -> "  %s: '%s'\n"

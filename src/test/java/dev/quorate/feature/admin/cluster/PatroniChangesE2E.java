@@ -108,6 +108,7 @@ class PatroniChangesE2E {
     @Order(1)
     void theClusterGetsTls() throws Exception {
         cluster.edit("clients: none, peers: none", "clients: mutual, peers: mutual");
+        StringBuilder advice = new StringBuilder();
 
         int followed = atTerminal("cluster up", printed -> {
             if (!printed.contains("old settings will lose the cluster")
@@ -120,12 +121,16 @@ class PatroniChangesE2E {
             for (String setting : List.of("cacert", "cert", "key")) {
                 access = access.with(setting, install(setting, exported).toString());
             }
+            access = access.with(find(printed, "Also set (\\w+) to true"), "true");
             reconfigure(printed);
+            advice.append(printed);
             return true;
         });
 
         assertThat(followed).isOne();
         assertThat(quorate("member list")).doesNotContain("http://");
+        access = access.without(find(advice.toString(), "After the switch, remove (\\w+)"));
+        reconfigure(advice.toString());
     }
 
     @Test
