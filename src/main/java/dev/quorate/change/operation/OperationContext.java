@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adoption.CheckAuthority;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.change.step.member.AwaitHealthy;
@@ -193,7 +194,16 @@ public record OperationContext(
                 tools.clients(),
                 settings.withEndpoints(List.copyOf(endpoints)),
                 tools.polling(),
-                member -> LearnedRecord.excludes(cluster, nodes(reached), member));
+                member -> LearnedRecord.excludes(cluster, nodes(reached), member),
+                this::rootLogin);
+    }
+
+    private Optional<String> rootLogin() {
+        try {
+            return MemberRuntime.of(spec()).lifeCycle().rootLogin(spec());
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        }
     }
 
     /** How a client on this machine connects to {@code members}. */

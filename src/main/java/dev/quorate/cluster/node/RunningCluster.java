@@ -27,14 +27,21 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A cluster that keeps serving while its members are changed one by one.
  *
  * @param polling how long to wait for a member to take part
+ * @param rootLogin see {@link LifeCycle#rootLogin}
  */
 public record RunningCluster(
-        String name, EtcdClientFactory clients, EtcdSettings settings, Polling polling, Exclusions exclusions) {
+        String name,
+        EtcdClientFactory clients,
+        EtcdSettings settings,
+        Polling polling,
+        Exclusions exclusions,
+        Supplier<Optional<String>> rootLogin) {
 
     private static final Set<Refusal> NOT_NOW = EnumSet.of(Refusal.MEMBERS_NOT_CONNECTED, Refusal.NO_MEMBER);
 
@@ -53,16 +60,23 @@ public record RunningCluster(
 
     /** A cluster whose records are not at hand. */
     public RunningCluster(String name, EtcdClientFactory clients, EtcdSettings settings, Polling polling) {
-        this(name, clients, settings, polling, _ -> false);
+        this(name, clients, settings, polling, _ -> false, Optional::empty);
     }
 
     public RunningCluster with(Polling newPolling) {
-        return new RunningCluster(name, clients, settings, newPolling, exclusions);
+        return new RunningCluster(name, clients, settings, newPolling, exclusions, rootLogin);
     }
 
     /** The same cluster, reached at {@code endpoints} only. */
     public RunningCluster at(List<Endpoint> endpoints) {
-        return new RunningCluster(name, clients, settings.withEndpoints(endpoints), polling, exclusions);
+        return new RunningCluster(name, clients, settings.withEndpoints(endpoints), polling, exclusions, rootLogin);
+    }
+
+    /** What to do if etcd has refused the login. All checks of a plan give this one remedy, so that advice has it once. */
+    public String loginRemedy() {
+        return rootLogin
+                .get()
+                .orElse("log in as a user with the root role: add --user NAME, and in a script --password-file FILE");
     }
 
     public EtcdClient connect() {

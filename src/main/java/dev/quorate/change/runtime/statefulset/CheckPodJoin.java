@@ -32,8 +32,7 @@ record CheckPodJoin(NodeLayout member, RunningCluster others) implements CheckSt
                 throw e;
             }
             return StepState.blocked(
-                    "only root may replace a member: " + e.failure().what(),
-                    RootSecrets.advice(member.spec()).orElse("log in as root with --user, or with --cert and --key"));
+                    "only root may replace a member: " + e.failure().what(), others.loginRemedy());
         }
         Node node = member.node();
         Optional<Failure> refusal = node.services().refusalOfStop(node.service());

@@ -6,7 +6,6 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.reading.ReadScope;
 import dev.quorate.cluster.node.RunningCluster;
@@ -41,7 +40,7 @@ public record LoginCheck(Predicate<String> restarted, boolean readsKeys) {
             return Optional.empty();
         }
         if (state.refusal().isPresent() && (readsKeys || !outage)) {
-            return blocked(state.refusal().get(), "see the state of the members");
+            return blocked(cluster, state.refusal().get(), "see the state of the members");
         }
         return state.leader()
                 .filter(leader -> needsRootToMove(leader, state))
@@ -65,7 +64,7 @@ public record LoginCheck(Predicate<String> restarted, boolean readsKeys) {
     static Optional<StepState.Blocked> refusalOfMemberChange(RunningCluster cluster, ClusterState state) {
         String purpose = "change the members";
         return state.refusal()
-                .flatMap(failure -> blocked(failure, purpose))
+                .flatMap(failure -> blocked(cluster, failure, purpose))
                 .or(() -> unlessRoot(cluster, state, purpose));
     }
 
@@ -86,7 +85,7 @@ public record LoginCheck(Predicate<String> restarted, boolean readsKeys) {
             client.maintenance().hashKv(leader.get(), Long.MAX_VALUE);
         } catch (OperatorException e) {
             if (e.failure().refusal().isAboutLogin() || e.failure().exitCode() == ExitCode.BAD_CONNECTION) {
-                return blocked(e.failure(), purpose);
+                return blocked(cluster, e.failure(), purpose);
             }
         }
         accepted.set(true);
@@ -102,18 +101,17 @@ public record LoginCheck(Predicate<String> restarted, boolean readsKeys) {
             request.accept(client);
             return Optional.empty();
         } catch (OperatorException e) {
-            return blocked(e.failure(), purpose);
+            return blocked(cluster, e.failure(), purpose);
         }
     }
 
-    private static Optional<StepState.Blocked> blocked(Failure failure, String purpose) {
+    private static Optional<StepState.Blocked> blocked(RunningCluster cluster, Failure failure, String purpose) {
         if (!failure.refusal().isAboutLogin()) {
             return Optional.empty();
         }
         return Optional.of(new StepState.Blocked(
                 "authentication is enabled, and this change needs a login that may %s (%s)"
                         .formatted(purpose, failure.what()),
-                Hint.fix(
-                        "log in as a user with the root role: add --user NAME, and in a script --password-file FILE")));
+                cluster.loginRemedy()));
     }
 }

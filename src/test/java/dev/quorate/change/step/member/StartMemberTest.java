@@ -96,7 +96,8 @@ class StartMemberTest {
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
         var polling = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
-        var cluster = new RunningCluster("prod", _ -> new FakeCluster("10.0.0.1:2379"), settings, polling, _ -> true);
+        var cluster = new RunningCluster(
+                "prod", _ -> new FakeCluster("10.0.0.1:2379"), settings, polling, _ -> true, Optional::empty);
         NodeSpec member = NodeSpec.of("etcd2", "10.0.0.2");
 
         for (ServiceStatus.State state : List.of(ServiceStatus.State.STOPPED, ServiceStatus.State.PAUSED)) {
