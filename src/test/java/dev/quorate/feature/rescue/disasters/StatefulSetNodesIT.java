@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -226,6 +227,9 @@ class StatefulSetNodesIT {
         clients.close();
         assertThat(diagnose().healthy()).isTrue();
         String old = release.field(release.claim("etcd-0"), "{.spec.volumeName}");
+        Instant installed = Instant.parse(release.field("statefulset/etcd", "{.metadata.creationTimestamp}"));
+        Waits.await("a time at which a claim no longer counts as created with the StatefulSet")
+                .until(() -> Instant.now().isAfter(installed.plusSeconds(11)));
         release.loseVolume("etcd-0");
         release.awaitReady();
 
