@@ -155,11 +155,20 @@ public record KnownCluster(
      * The cluster with {@code change} made to its file, but only in memory. {@code OperationContext.updateFile} or
      * {@link #keep} writes the file.
      *
-     * @throws OperatorException if the changed file has errors
+     * @throws OperatorException if the change makes the file invalid
      */
     public KnownCluster with(UnaryOperator<ClusterText> change) {
         String text = change.apply(new ClusterText(document.text())).text();
         ClusterDocument changed = ClusterDocument.parse(document.file(), text);
+        if (!changed.faults().isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "this command would make the cluster file of %s invalid:".formatted(name())
+                            + changed.faults().stream()
+                                    .map(fault -> "\n  " + fault.text())
+                                    .collect(Collectors.joining()),
+                    "check the arguments of the command");
+        }
         return new KnownCluster(changed, applied.inPhase(changed), clusterDirectory, applied, unedited);
     }
 

@@ -103,6 +103,13 @@ class ClusterDraftTest {
     }
 
     @Test
+    void anInvalidArgumentIsNotBlamedOnTheFile() {
+        assertThatThrownBy(() -> running().with(text -> text.withAddress("etcd2", "ADDRESS")))
+                .hasMessageContainingAll("would make the cluster file of prod invalid", "ADDRESS")
+                .hasMessageNotContaining(directory.file().toString());
+    }
+
+    @Test
     void aReplacementTakesOnlyTheNewHostAndSaysSo() throws IOException {
         KnownCluster cluster = beside(moved() + LIMIT).draft().takeNewHostOf("etcd2");
 
