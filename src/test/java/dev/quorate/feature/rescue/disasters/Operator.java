@@ -24,7 +24,7 @@ final class Operator {
 
     private static final int MAX_ROUNDS = 16;
     private static final Duration WHEN_ASKED_TO_WAIT = Duration.ofSeconds(8);
-    private static final Pattern NEW_HOST = Pattern.compile("(etcd\\d)(=| --host )ADDRESS");
+    private static final Pattern NEW_HOST = Pattern.compile("(etcd\\d)(=|(?: \\S+)*? --host )ADDRESS");
 
     private final Lab lab;
     private final Incident incident;
