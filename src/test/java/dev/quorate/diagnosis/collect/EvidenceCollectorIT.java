@@ -116,7 +116,7 @@ class EvidenceCollectorIT {
                     Auditors.in(home),
                     null,
                     afterStart,
-                    null,
+                    services(home).diagnosis(),
                     List.of());
 
             try (EtcdClient client = other.connect()) {
@@ -173,14 +173,18 @@ class EvidenceCollectorIT {
                 Optional.empty());
     }
 
-    private static EvidenceCollector collector(Path directory) {
-        StateDirectory stateDirectory = new StateDirectory(directory);
-        var shared = new SharedServices(
+    private static SharedServices services(Path directory) {
+        return new SharedServices(
                 Map.of("QUORATE_HOME", directory.toString()),
                 new WorkingClock(Clock.systemUTC()),
                 new GrpcClients(),
                 null,
                 null);
+    }
+
+    private static EvidenceCollector collector(Path directory) {
+        StateDirectory stateDirectory = new StateDirectory(directory);
+        SharedServices shared = services(directory);
         return new EvidenceCollector(
                 LocalCluster.hosts(stateDirectory),
                 new SizeLog(stateDirectory, Clock.systemUTC()),
