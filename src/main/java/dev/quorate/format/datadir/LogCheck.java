@@ -9,6 +9,7 @@ import dev.quorate.format.store.Integrity;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.format.store.StoredContradictions;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +42,9 @@ final class LogCheck {
 
     /** Requests after this index have made only revisions that no compaction has removed. */
     private final long uncompactedAfter;
+
+    /** The requests that have got a revision with one of their puts, the newest first. */
+    private final List<Write> stored = new ArrayList<>();
 
     private List<Write> writes;
 
@@ -107,7 +111,10 @@ final class LogCheck {
         if (first.isPresent()) {
             var check = new LogCheck(database, log, contents.isRestored(), first.getAsLong(), applied);
             if (check.compare(entries.termOf(applied))) {
-                database.state().require(check.proof, database.cluster(), database.contradictions());
+                AcceptedTokens tokens = database.cluster().authentication()
+                        ? AcceptedTokens.of(check.writes, check.stored)
+                        : AcceptedTokens.NONE;
+                database.state().require(check.proof.with(tokens), database.cluster(), database.contradictions());
             }
         }
         for (long end :
@@ -207,12 +214,12 @@ final class LogCheck {
                 .filter(change -> !change.isDeletion())
                 .map(AppliedChanges.Change::put)
                 .toList();
-        Set<Long> stored = new HashSet<>(puts);
+        Set<Long> unmatched = new HashSet<>(puts);
         for (Write write : puts.isEmpty() ? List.<Write>of() : earlier) {
             if (Arrays.stream(write.puts()).anyMatch(put -> LoggedWrites.differAtMostInValue(put, puts.getFirst()))) {
                 return false;
             }
-            if (Arrays.stream(write.puts()).anyMatch(stored::contains)) {
+            if (Arrays.stream(write.puts()).anyMatch(unmatched::contains)) {
                 return write.term() < term;
             }
         }
@@ -228,6 +235,9 @@ final class LogCheck {
             }
         }
         boolean any = end > next;
+        if (!write.putsAnything() && changes.subList(next, end).stream().anyMatch(change -> !change.isDeletion())) {
+            stored.add(write);
+        }
         next = end;
         return any;
     }

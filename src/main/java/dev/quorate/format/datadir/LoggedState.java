@@ -73,7 +73,7 @@ public final class LoggedState {
      * @param fromCreation whether the log begins with an empty cluster
      */
     public Proof proof(StoredCluster cluster, long accessRevision, LongPredicate applied, boolean fromCreation) {
-        return new Proof(cluster, accessRevision, applied, fromCreation);
+        return new Proof(cluster, accessRevision, applied, fromCreation, AcceptedTokens.NONE);
     }
 
     /** The conclusions for one database. */
@@ -83,20 +83,35 @@ public final class LoggedState {
         private final long accessRevision;
         private final LongPredicate applied;
         private final boolean fromCreation;
+        private final AcceptedTokens tokens;
 
-        private Proof(StoredCluster cluster, long accessRevision, LongPredicate applied, boolean fromCreation) {
+        private Proof(
+                StoredCluster cluster,
+                long accessRevision,
+                LongPredicate applied,
+                boolean fromCreation,
+                AcceptedTokens tokens) {
             this.cluster = cluster;
             this.accessRevision = accessRevision;
             this.applied = applied;
             this.fromCreation = fromCreation;
+            this.tokens = tokens;
+        }
+
+        /** While authentication is disabled, etcd accepts any token. */
+        Proof with(AcceptedTokens accepted) {
+            return lastDisabling > 0 ? this : new Proof(cluster, accessRevision, applied, fromCreation, accepted);
         }
 
         /** Whether a write of keys was applied, and cannot have been refused. etcd refuses an outdated token even from root. */
         boolean wasAccepted(LoggedSender sender) {
             return applied.test(sender.index())
                     && hadNoAlarm(sender)
-                    && (neededNoLogin(sender)
-                            || (sender.accessRevision() >= Math.max(1, accessRevision) && wasAdministrator(sender)));
+                    && (neededNoLogin(sender) || (hadCurrentToken(sender) && wasAdministrator(sender)));
+        }
+
+        private boolean hadCurrentToken(LoggedSender sender) {
+            return sender.accessRevision() >= Math.max(1, accessRevision) || tokens.include(sender);
         }
 
         private boolean hadNoAlarm(LoggedSender sender) {

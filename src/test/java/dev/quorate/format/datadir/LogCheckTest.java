@@ -202,6 +202,24 @@ class LogCheckTest {
         assertThat(check()).isEqualTo(lacks(101));
     }
 
+    /** Only a later put that etcd has stored shows that the token was not outdated yet. */
+    @ParameterizedTest
+    @CsvSource({"7, b, false", "8, b, true", "7, a, true"})
+    void findsThatADeletionLacksItsLastKeyAlthoughUsersChangedLater(long token, String later, boolean sound)
+            throws Exception {
+        database.authenticating().number("auth", "authRevision", 8);
+        database.change("a=1").change("-old").change(later + "=1");
+        log.entry(2, ++index, Requests.sentBy(put("a", "1"), "root", 7));
+        log.entry(2, ++index, Requests.sentBy(Requests.of(5, "o", "p"), "root", 7));
+        log.entry(2, ++index, Requests.sentBy(put(later, "1"), "root", token));
+
+        assertThat(check())
+                .isEqualTo(
+                        sound
+                                ? SOUND
+                                : new Integrity.Damaged("still has a value that log entry 102 deleted or replaced"));
+    }
+
     @Test
     void doesNotExpectEntriesThatWereOverwritten() throws Exception {
         logged(put("a", "1"));
