@@ -29,11 +29,17 @@ record DamageClaims(Damage damage, List<String> victims) {
     List<Cause> falseFacts(Report report, boolean present) {
         return report.facts().stream()
                 .filter(cause -> cause.kind() != Cause.Kind.TEMPORARY_STORAGE) // the disks of these hosts are in memory
+                .filter(cause -> !isAboutElections(cause))
                 .filter(cause ->
                         cause.kind() != Cause.Kind.SETTING || !damage.resource().has(Use.SETTINGS))
                 .filter(cause -> !SYMPTOMS.contains(cause.kind())
                         && !(present && (isTrue(cause) || cause.kind() == Cause.Kind.REPAIR_REFUSED)))
                 .toList();
+    }
+
+    /** The trials before this one have killed members, and so caused them. */
+    private static boolean isAboutElections(Cause cause) {
+        return cause.kind() == Cause.Kind.WARNING && cause.text().contains("the leader changed");
     }
 
     /** Whether a true fact names the resource, or a fact quotes an error from {@code log}. */
