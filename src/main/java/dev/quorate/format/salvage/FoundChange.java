@@ -71,6 +71,10 @@ record FoundChange(
         return new FoundChange(revision, sub, key, value, created, version, lease, other);
     }
 
+    FoundChange withValue(ValueLocation other) {
+        return new FoundChange(revision, sub, key, other, created, version, lease, doubt);
+    }
+
     boolean hasContentOf(FoundChange other) {
         return key.equals(other.key)
                 && fingerprint() == other.fingerprint()

@@ -16,6 +16,7 @@ final class FoundHistory {
         for (ScannedFile file : files) {
             new TreeMap<>(file.leaves())
                     .values().stream()
+                            .sorted(Comparator.comparing(leaf -> !leaf.whole())) // a torn page can have torn values too
                             .flatMap(leaf -> leaf.changes().stream())
                             .filter(change -> tree.holes().overlaps(change.revision(), change.revision()))
                             .filter(change -> change.revision() > tree.horizon()

@@ -172,7 +172,7 @@ final class Reconstruction {
     private void take(FoundChange entry, boolean logged) {
         FoundChange change = entry;
         if (logged && !log.mayHaveWritten(entry)) {
-            change = entry.with(Doubt.DAMAGED_VALUE);
+            change = repaired(entry);
         } else if (entry.doubt() == Doubt.DAMAGED_VALUE && log.sourceOf(entry) >= 0) {
             change = entry.with(tree.holes().overlaps(entry.revision(), entry.revision()) ? Doubt.STALE_PAGE : null);
         }
@@ -189,6 +189,16 @@ final class Reconstruction {
         } else if (change.revision() > tree.horizon() && isPrecise() && !follows(change, before)) {
             distrust(change.revision() - 1);
         }
+    }
+
+    /** Takes the value from the log, unless that put has made the previous entry of the key. The key stays in doubt. */
+    private FoundChange repaired(FoundChange damaged) {
+        FoundChange before = state.get(damaged.key());
+        return log.onlyValueLike(damaged)
+                .filter(value -> before == null || before.fingerprint() != value.fingerprint())
+                .map(damaged::withValue)
+                .orElse(damaged)
+                .with(Doubt.DAMAGED_VALUE);
     }
 
     private static boolean follows(FoundChange change, @Nullable FoundChange before) {
@@ -327,7 +337,7 @@ final class Reconstruction {
                 accept(effect.changes());
             } else if (!sound.isEmpty() && !isPrecise() && mayCause(next.write(), sound.getFirst())) {
                 accept(stored.stream()
-                        .map(change -> log.mayHaveWritten(change) ? change : change.with(Doubt.DAMAGED_VALUE))
+                        .map(change -> log.mayHaveWritten(change) ? change : repaired(change))
                         .toList());
             } else if (!effect.changes().isEmpty() && sound.isEmpty() && made <= end.revision()) {
                 fill(next, effect, stored, mayFail);

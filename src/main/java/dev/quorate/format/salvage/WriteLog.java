@@ -42,6 +42,10 @@ public final class WriteLog {
     private final OutputStream appended;
     private final List<IndexedWrite> writes = new ArrayList<>();
     private final Map<KeyAndValue, Integer> puts = new HashMap<>();
+
+    /** Empty where the puts of a key have different values of one length. Filled when it is first needed. */
+    private final Map<KeyAndLength, Optional<ValueLocation>> byLength = new HashMap<>();
+
     private final Set<Bytes> keptValues = new HashSet<>();
     private final NavigableSet<Long> accessChanges = new TreeSet<>();
     private final LoggedState state = new LoggedState();
@@ -63,6 +67,8 @@ public final class WriteLog {
     }
 
     private record KeyAndValue(Bytes key, long fingerprint) {}
+
+    private record KeyAndLength(Bytes key, int length) {}
 
     /**
      * @param values an empty file, in which the values are kept
@@ -221,6 +227,26 @@ public final class WriteLog {
         return change.isDeletion()
                 || keptValues.contains(change.key())
                 || puts.containsKey(new KeyAndValue(change.key(), change.fingerprint()));
+    }
+
+    /** The value of the puts with the key of {@code change} and the length of its value; empty if there are none, or they differ. */
+    Optional<ValueLocation> onlyValueLike(FoundChange change) {
+        if (byLength.isEmpty()) {
+            writes.stream().flatMap(each -> each.write().parts()).forEach(this::addByLength);
+        }
+        return Optional.ofNullable(change.value())
+                .flatMap(value ->
+                        byLength.getOrDefault(new KeyAndLength(change.key(), value.length()), Optional.empty()));
+    }
+
+    private void addByLength(LoggedWrite part) {
+        if (part instanceof LoggedWrite.PutKey put) {
+            byLength.merge(
+                    new KeyAndLength(put.key(), put.value().length()),
+                    Optional.of(put.value()),
+                    (known, _) -> known.filter(
+                            value -> value.fingerprint() == put.value().fingerprint()));
+        }
     }
 
     /** Whether it has every entry after {@code index}, and does not end before it. */

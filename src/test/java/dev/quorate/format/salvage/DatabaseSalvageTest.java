@@ -63,6 +63,35 @@ class DatabaseSalvageTest {
     }
 
     @Test
+    void takesADamagedValueFromTheLogAlsoBeforeTheCompaction() throws Exception {
+        member.database.compaction("finishedCompactRev", 46);
+        byte[] file = member.commit();
+        file[positionOf(file, "new7") + 100] ^= 1;
+
+        RebuiltDatabase partial = member.salvage(file).partial(true).orElseThrow();
+
+        assertThat(member.keysOf(partial)).containsEntry("new7", value("new7"));
+        assertThat(uncertain(partial)).containsExactly("new7");
+    }
+
+    @Test
+    void fillsAHoleFromAWholePageRatherThanFromATornOne() throws Exception {
+        byte[] whole = member.commit();
+        int start = positionOf(whole, "old4") / PAGE * PAGE;
+        ByteBuffer file = ByteBuffer.wrap(Arrays.copyOf(zeroPageOf(whole.clone(), "old4"), whole.length + 2 * PAGE))
+                .order(ByteOrder.LITTLE_ENDIAN);
+        for (int copy : List.of(whole.length, whole.length + PAGE)) {
+            file.put(copy, whole, start, PAGE).putLong(copy, copy / PAGE);
+        }
+        // The first copy gets another value for old4, and loses the start of the next entry.
+        int torn = whole.length + positionOf(whole, "old4") - start + 1000;
+        Arrays.fill(file.array(), torn, torn + 300, (byte) 'x');
+
+        assertThat(member.keysOf(member.salvage(file.array()).partial(true).orElseThrow()))
+                .containsEntry("old4", value("old4"));
+    }
+
+    @Test
     void leavesTheRestOfTheLogToEtcd() throws Exception {
         byte[] whole = member.commit();
         byte[] damaged = whole.clone();
