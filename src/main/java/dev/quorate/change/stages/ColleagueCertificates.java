@@ -2,6 +2,7 @@ package dev.quorate.change.stages;
 
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.CertificateRequest;
+import dev.quorate.adapter.x509.IssuedCertificate;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
@@ -27,7 +28,7 @@ import java.util.Optional;
  */
 record ColleagueCertificates(Map<String, StepState> states) {
 
-    /** Reads only the hosts of members for which {@code pki} has no certificate. A member that is not worked on needs none. */
+    /** Reads only the hosts of members for which {@code pki} has no current certificate. A member that is not worked on needs none. */
     static ColleagueCertificates of(OperationContext cluster, PkiStore pki) {
         Map<String, StepState> states = new HashMap<>();
         if (canStay(cluster, pki)) {
@@ -64,12 +65,22 @@ record ColleagueCertificates(Map<String, StepState> states) {
                 && request.special().member().isEmpty();
     }
 
+    /** Not if a copy on this machine lacks a name or an address, as after a colleague has moved the member. */
     private static boolean isIssuedHere(NodeLayout member, PkiStore pki) {
-        return ClusterAuthority.of(member.spec()).stream()
-                .anyMatch(authority -> authority.requests().stream()
-                        .filter(request -> request.special().member().equals(Optional.of(member.name())))
-                        .anyMatch(request ->
-                                authority.store(pki).find(request.name()).isPresent()));
+        boolean found = false;
+        for (ClusterAuthority authority : ClusterAuthority.of(member.spec())) {
+            for (CertificateRequest request : authority.requests()) {
+                Optional<IssuedCertificate> own = request.special()
+                        .member()
+                        .filter(member.name()::equals)
+                        .flatMap(_ -> authority.store(pki).find(request.name()));
+                if (own.isPresent() && !own.get().certificate().names().containsAll(request.names())) {
+                    return false;
+                }
+                found |= own.isPresent();
+            }
+        }
+        return found;
     }
 
     private static StepState inspect(NodeLayout member, OperationContext cluster, PkiStore pki) {

@@ -88,6 +88,20 @@ class CertificateStepsTest {
         assertThat(store.find("etcd2")).isPresent();
     }
 
+    @Test
+    void aMemberThatAColleagueHasMovedKeepsItsCertificate() throws InterruptedException {
+        ClusterAuthority before = ClusterAuthority.ofClients(
+                cluster.with(text -> text.withAddress("etcd2", "10.0.0.9")).spec());
+        store.issue(store.authority(PkiStore.NO_PASSPHRASE), before.requests());
+        rebuildFirst();
+
+        assertThat(store.find("etcd2").orElseThrow().certificate().covers("10.0.0.2"))
+                .as("issued again")
+                .isFalse();
+        assertThat(stages(context()).distributeCertificates().steps().getLast().inspect())
+                .isInstanceOf(StepState.Done.class);
+    }
+
     private void rebuildFirst() throws InterruptedException {
         issue(context().joining(context().layout(cluster.member("etcd1"), State.EXISTING)));
     }
