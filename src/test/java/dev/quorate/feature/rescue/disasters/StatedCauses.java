@@ -39,6 +39,7 @@ final class StatedCauses {
                     6,
                     ofChange.contains(cause.kind())
                             || (cause.kind() == Cause.Kind.SETTING && report.asksForUpdate())
+                            || isAboutOldPeerUrl(cause, repairing)
                             || isTrue(cause, repairing),
                     "%s is stated as a fact, but was not injected: %s"
                             .formatted(cause.kind().id(), cause.text()));
@@ -53,6 +54,14 @@ final class StatedCauses {
     /** The kinds of fault that some report has named correctly. */
     Set<Kind> named() {
         return named;
+    }
+
+    /** A recovery completes a move, but not on the members that it excludes. */
+    private boolean isAboutOldPeerUrl(Cause cause, boolean repairing) {
+        return repairing
+                && ofChange.contains(Cause.Kind.CONFIGURATION_DIFFERS)
+                && cause.kind() == Cause.Kind.HOST_OBSTACLE
+                && cause.text().contains("the member list in its data has the peer URL");
     }
 
     private boolean isTrue(Cause cause, boolean repairing) {
