@@ -84,6 +84,12 @@ public record ReplaceCertificates(OperationContext cluster, NodeLayout member, S
         return true;
     }
 
+    /** A member that moves gets its certificates first, and its new addresses or ports later. */
+    @Override
+    public boolean completesMember() {
+        return member.move().isEmpty();
+    }
+
     @Override
     public StepState inspect() throws InterruptedException {
         StepState state = wrapped.inspect();

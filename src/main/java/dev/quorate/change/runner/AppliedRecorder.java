@@ -82,7 +82,7 @@ final class AppliedRecorder implements StepGate, PlanListener {
     @Override
     public void stepFinished(StepOutcome outcome) {
         Step step = outcome.step();
-        boolean switches = applies && step.isPausePoint();
+        boolean switches = applies && step.completesMember();
         if (!outcome.changed()
                 || cluster.isSwitchingToTls()
                 || cluster.spec().member(step.target()).isEmpty()) {

@@ -104,7 +104,7 @@ final class OperationRecorder implements StepGate, PlanListener {
 
     @Override
     public synchronized void stepFinished(StepOutcome outcome) {
-        if (begun && outcome.changed() && outcome.step().isPausePoint()) {
+        if (begun && outcome.changed() && outcome.step().completesMember()) {
             updateOwn(entry -> Optional.of(entry.completedOn(outcome.step().target())));
         }
     }

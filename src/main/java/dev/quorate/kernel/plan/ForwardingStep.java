@@ -69,6 +69,11 @@ public interface ForwardingStep extends Step {
     }
 
     @Override
+    default boolean completesMember() {
+        return wrapped().completesMember();
+    }
+
+    @Override
     default Optional<StepState.Blocked> missingInput() throws InterruptedException {
         return wrapped().missingInput();
     }

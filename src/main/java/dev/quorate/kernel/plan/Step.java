@@ -82,4 +82,9 @@ public interface Step {
     default boolean isPausePoint() {
         return false;
     }
+
+    /** Whether its member has the whole change afterwards. */
+    default boolean completesMember() {
+        return isPausePoint();
+    }
 }

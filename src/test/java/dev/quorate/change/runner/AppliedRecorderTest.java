@@ -3,11 +3,13 @@ package dev.quorate.change.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.rolling.ReplaceCertificates;
 import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
@@ -15,6 +17,7 @@ import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.session.StateDirectory;
+import dev.quorate.testing.FakeHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,6 +106,21 @@ class AppliedRecorderTest {
 
         assertThat(running().applied().switched()).containsOnlyKeys("etcd1");
         assertThat(running().document().text()).contains(LIMIT);
+    }
+
+    @Test
+    void aMemberThatHasOnlyTheCertificatesForItsMoveIsNotSwitched() {
+        KnownCluster moving = drafted(APPLIED.replace("10.0.0.1", "10.0.0.9"));
+        var recorder = new AppliedRecorder(moving, new ClusterUp(PlanOptions.NONE), notes::add);
+        NodeLayout member = moving.layouts(each -> new FakeHost(each.name())).getFirst();
+        var step = new ReplaceCertificates(null, member, new Restart("etcd1"), false);
+        recorder.begin(Optional.empty());
+        recorder.before(step);
+
+        recorder.stepFinished(
+                new StepOutcome(step, StepState.needed("they differ"), true, Optional.empty(), Duration.ZERO));
+
+        assertThat(running().applied().switched()).isEmpty();
     }
 
     @Test
