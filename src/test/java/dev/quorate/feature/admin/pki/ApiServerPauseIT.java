@@ -29,7 +29,10 @@ class ApiServerPauseIT {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"put /registry/namespaces/a b", "pki export apiserver-etcd-client --format kubeadm --to HOME/out"})
+            strings = {
+                "put /registry/namespaces/a b",
+                "pki export apiserver-etcd-client --format kubeadm --to HOME/out",
+            })
     void stopsAfterTheFirstStep(String sign) {
         program().commandSucceeds("sandbox up --members 1");
         program().commandSucceeds(sign.replace("HOME", home.toString()) + " --context sandbox");
