@@ -68,13 +68,14 @@ public record EndpointEvidence(Endpoint endpoint, Optional<Identity> cluster, Li
 
         /**
          * The ID of the cluster is not enough: a restore with the same token, or {@code --force-new-cluster}, makes a second cluster
-         * with the same one. Then each has a leader, and one of these is not a member of the other.
+         * with the same one. Then each has a leader, and one of these is not a member of the other. A leader that was just removed is in no list.
          */
         public boolean isWith(Identity other) {
             return clusterId == other.clusterId
                     && !Member.areTwins(listed, other.listed)
                     && (leader == 0
                             || other.leader == 0
+                            || members.equals(other.members)
                             || isProxy()
                             || other.isProxy()
                             || (members.contains(other.leader) && other.members.contains(leader)));
