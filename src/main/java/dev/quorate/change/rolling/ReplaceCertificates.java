@@ -30,9 +30,8 @@ import java.util.Optional;
  * written. The member is therefore checked before the next one is changed, and gets its previous files back if the new ones do not work.
  *
  * @param wrapped copies the files
- * @param restartFollows whether a later step restarts the member with these files if its trusted CA changes
  */
-public record ReplaceCertificates(OperationContext cluster, NodeLayout member, Step wrapped, boolean restartFollows)
+public record ReplaceCertificates(OperationContext cluster, RollingMember rolling, Step wrapped)
         implements ForwardingStep {
 
     private static final Duration TO_TAKE_EFFECT = Duration.ofSeconds(10);
@@ -63,8 +62,7 @@ public record ReplaceCertificates(OperationContext cluster, NodeLayout member, S
             if (running.isEmpty() || step.unwrapped() instanceof CompareCertificates) {
                 atOnce.add(step);
             } else if (!running.get().isRestarted()) {
-                inTurn.add(new ReplaceCertificates(
-                        cluster, running.get().layout(), step, running.get().waits()));
+                inTurn.add(new ReplaceCertificates(cluster, running.get(), step));
             }
         }
         return List.of(
@@ -84,31 +82,31 @@ public record ReplaceCertificates(OperationContext cluster, NodeLayout member, S
         return true;
     }
 
-    /** A member that moves gets its certificates first, and its new addresses or ports later. */
+    /** A member can get its certificates first, and its new addresses, settings or binary in a later step. */
     @Override
     public boolean completesMember() {
-        return member.move().isEmpty();
+        return member().move().isEmpty() && !rolling.mayNeedRestart();
     }
 
     @Override
     public StepState inspect() throws InterruptedException {
         StepState state = wrapped.inspect();
-        List<Path> trusted = new ClusterCertificates(member.spec()).trusted();
+        List<Path> trusted = new ClusterCertificates(member().spec()).trusted();
         boolean needsRestart = state instanceof StepState.Needed needed
                 && needed.changes().stream().anyMatch(change -> trusted.stream().anyMatch(change::isOf));
-        return restartFollows && needsRestart ? StepState.done("the member gets them when it is restarted") : state;
+        return rolling.waits() && needsRestart ? StepState.done("the member gets them when it is restarted") : state;
     }
 
     /** Only what has worked before must work afterwards: the new files may be a part of a repair, and a firewall may hide a port. */
     @Override
     public void apply() throws InterruptedException {
-        Optional<Long> process = member.node().status().process().map(ServiceStatus.Running::pid);
-        List<TlsPort> ports = TlsPort.of(member);
+        Optional<Long> process = member().node().status().process().map(ServiceStatus.Running::pid);
+        List<TlsPort> ports = TlsPort.of(member());
         List<Path> served = ports.stream()
                 .map(port -> port.files().certificate())
                 .distinct()
                 .toList();
-        if (process.isEmpty() || member.host().files().stats(served).isEmpty()) {
+        if (process.isEmpty() || member().host().files().stats(served).isEmpty()) {
             wrapped.apply(); // there is nothing to lose
             return;
         }
@@ -119,8 +117,8 @@ public record ReplaceCertificates(OperationContext cluster, NodeLayout member, S
                 working.add(port);
             }
         }
-        PreviousFiles previous = new PreviousFiles(member.node());
-        previous.keep(process.get(), MemberSteps.certificateFiles(member));
+        PreviousFiles previous = new PreviousFiles(member().node());
+        previous.keep(process.get(), MemberSteps.certificateFiles(member()));
         try {
             wrapped.apply();
             if (valid) {
@@ -135,9 +133,9 @@ public record ReplaceCertificates(OperationContext cluster, NodeLayout member, S
 
     private Optional<String> fault() throws InterruptedException {
         List<NodeLayout> peers = cluster.current().stream()
-                .filter(other -> !other.name().equals(member.name()))
+                .filter(other -> !other.name().equals(member().name()))
                 .toList();
-        StepState state = new CheckCertificates(member, cluster.tools().clock(), peers, false).inspect();
+        StepState state = new CheckCertificates(member(), cluster.tools().clock(), peers, false).inspect();
         return state instanceof StepState.Blocked blocked ? Optional.of(blocked.reason()) : Optional.empty();
     }
 
@@ -160,7 +158,7 @@ public record ReplaceCertificates(OperationContext cluster, NodeLayout member, S
     }
 
     private boolean presentsItsFile(TlsPort port) throws InterruptedException {
-        Optional<Certificate> file = member.host()
+        Optional<Certificate> file = member().host()
                 .files()
                 .present(port.files().certificate())
                 .flatMap(found -> PemFiles.chain(found.content()))
@@ -170,6 +168,10 @@ public record ReplaceCertificates(OperationContext cluster, NodeLayout member, S
         } catch (OperatorException _) {
             return false;
         }
+    }
+
+    private NodeLayout member() {
+        return rolling.layout();
     }
 
     private OperatorException failure(String reason) {

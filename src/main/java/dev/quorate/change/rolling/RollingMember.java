@@ -94,9 +94,11 @@ public record RollingMember(
                 return Need.YES;
             }
         }
-        return changes.stream().anyMatch(change -> change.step().last() instanceof StepState.UnknownUntil)
-                ? Need.UNKNOWN
-                : Need.NO;
+        return changes.stream().anyMatch(RollingMember::isUnknown) ? Need.UNKNOWN : Need.NO;
+    }
+
+    private static boolean isUnknown(Awaited change) {
+        return change.step().last() instanceof StepState.UnknownUntil;
     }
 
     /** @param own the cluster, at the endpoints of {@code node} alone */
@@ -163,6 +165,11 @@ public record RollingMember(
     /** Whether its certificates can wait for {@link #restart} too, because that is certain to happen. */
     public boolean isRestarted() {
         return waits() && need == Need.YES;
+    }
+
+    /** Whether {@link #restart} may still have something to do, by the latest inspection of each change. */
+    boolean mayNeedRestart() {
+        return need == Need.YES || changes.stream().anyMatch(change -> change.isOpen() || isUnknown(change));
     }
 
     public boolean runs() {

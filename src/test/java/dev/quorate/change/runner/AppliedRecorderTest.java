@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.rolling.ReplaceCertificates;
+import dev.quorate.change.rolling.RollingMember;
 import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -113,7 +114,7 @@ class AppliedRecorderTest {
         KnownCluster moving = drafted(APPLIED.replace("10.0.0.1", "10.0.0.9"));
         var recorder = new AppliedRecorder(moving, new ClusterUp(PlanOptions.NONE), notes::add);
         NodeLayout member = moving.layouts(each -> new FakeHost(each.name())).getFirst();
-        var step = new ReplaceCertificates(null, member, new Restart("etcd1"), false);
+        var step = new ReplaceCertificates(null, RollingMember.atOnce(member), new Restart("etcd1"));
         recorder.begin(Optional.empty());
         recorder.before(step);
 
