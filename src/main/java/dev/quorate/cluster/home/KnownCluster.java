@@ -8,6 +8,7 @@ import dev.quorate.cluster.node.MemberMove;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.kernel.finding.Finding;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
@@ -158,18 +159,25 @@ public record KnownCluster(
      * @throws OperatorException if the change makes the file invalid
      */
     public KnownCluster with(UnaryOperator<ClusterText> change) {
+        return with(change, this::invalidChange);
+    }
+
+    /** @param refusal makes the error from the faults of the changed file, of which there is at least one */
+    public KnownCluster with(UnaryOperator<ClusterText> change, Function<List<Finding>, OperatorException> refusal) {
         String text = change.apply(new ClusterText(document.text())).text();
         ClusterDocument changed = ClusterDocument.parse(document.file(), text);
         if (!changed.faults().isEmpty()) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "this command would make the cluster file of %s invalid:".formatted(name())
-                            + changed.faults().stream()
-                                    .map(fault -> "\n  " + fault.text())
-                                    .collect(Collectors.joining()),
-                    "check the arguments of the command");
+            throw refusal.apply(changed.faults());
         }
         return new KnownCluster(changed, applied.inPhase(changed), clusterDirectory, applied, unedited);
+    }
+
+    private OperatorException invalidChange(List<Finding> faults) {
+        return OperatorException.of(
+                ExitCode.INVALID_INPUT,
+                "this command would make the cluster file of %s invalid:".formatted(name())
+                        + faults.stream().map(fault -> "\n  " + fault.text()).collect(Collectors.joining()),
+                "check the arguments of the command");
     }
 
     public String name() {

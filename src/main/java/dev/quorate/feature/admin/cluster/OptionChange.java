@@ -14,7 +14,6 @@ import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.ClusterText;
 import java.util.HashSet;
 import java.util.List;
@@ -56,8 +55,12 @@ record OptionChange(String name, String value) {
                     "--option cannot be used while the TLS mode of " + cluster.name() + " is changing",
                     "first finish that change with 'cluster up'");
         }
+        return cluster.with(text -> applyAll(changes, text, cluster), OptionChange::invalid);
+    }
+
+    private static ClusterText applyAll(List<OptionChange> changes, ClusterText original, KnownCluster cluster) {
         Set<String> names = new HashSet<>();
-        var text = new ClusterText(cluster.document().text());
+        ClusterText text = original;
         for (OptionChange change : changes) {
             if (!names.add(change.name)) {
                 throw OperatorException.of(
@@ -65,20 +68,13 @@ record OptionChange(String name, String value) {
             }
             text = change.applyTo(text, cluster);
         }
-        return checked(text, cluster);
+        return text;
     }
 
     /** The errors are those of the flag, because the file had none. */
-    private static KnownCluster checked(ClusterText text, KnownCluster cluster) {
-        List<Finding> faults =
-                ClusterDocument.parse(cluster.document().file(), text.text()).faults();
-        if (!faults.isEmpty()) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "invalid --option: " + faults.getFirst().message(),
-                    faults.getFirst().remedy());
-        }
-        return cluster.with(_ -> text);
+    private static OperatorException invalid(List<Finding> faults) {
+        Finding first = faults.getFirst();
+        return OperatorException.of(ExitCode.INVALID_INPUT, "invalid --option: " + first.message(), first.remedy());
     }
 
     /** A member's own value would override the shared one, so it changes too. */
