@@ -38,6 +38,10 @@ public record RecentErrors(List<Repeated> errors, int sameExits, RecurringFaults
 
     private static final String READY = "ready to serve client requests";
 
+    /** etcd serves no client until it has announced itself through the cluster. The second form is that of etcd 3.4. */
+    private static final Pattern NOT_ANNOUNCED =
+            Pattern.compile("failed to publish local member|etcdserver: publish error");
+
     /** After such a line, the earlier errors of a member that serves may have been repaired. */
     private static final Pattern RECOVERED = Pattern.compile(
             "^Started |" + READY + "|established (a )?TCP streaming|elected leader|finished defragmenting");
@@ -72,6 +76,11 @@ public record RecentErrors(List<Repeated> errors, int sameExits, RecurringFaults
                         : current,
                 (int) exits,
                 RecurringFaults.in(recent));
+    }
+
+    /** Whether the member has yet to serve its first client. {@code log} must be recent, because its level may hide that it is ready. */
+    public static boolean showUnfinishedStart(List<String> log) {
+        return log.reversed().stream().takeWhile(line -> !line.contains(READY)).anyMatch(NOT_ANNOUNCED.asPredicate());
     }
 
     /** The errors from before a start by a person may have been repaired. */

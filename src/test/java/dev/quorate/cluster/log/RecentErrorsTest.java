@@ -32,6 +32,18 @@ class RecentErrorsTest {
     }
 
     @Test
+    void aStartIsUnfinishedUntilTheMemberHasAnnouncedItself() {
+        String ready = line("info", "ready to serve client requests", "");
+        String ofEtcd34 = "2026-12-30 19:53:58.101010 E | etcdserver: publish error: etcdserver: request timed out";
+
+        assertThat(RecentErrors.showUnfinishedStart(List.of(PUBLISH, PROBER))).isTrue();
+        assertThat(RecentErrors.showUnfinishedStart(List.of(ofEtcd34))).isTrue();
+        assertThat(RecentErrors.showUnfinishedStart(List.of(PUBLISH, ready, PROBER)))
+                .isFalse();
+        assertThat(RecentErrors.showUnfinishedStart(List.of())).isFalse();
+    }
+
+    @Test
     void whatFailsDuringACleanStopIsNoCause() {
         List<String> log = List.of(
                 START,

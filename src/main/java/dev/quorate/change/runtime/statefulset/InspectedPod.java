@@ -18,6 +18,7 @@ import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.job.CommandNotes;
+import dev.quorate.cluster.log.RecentErrors;
 import dev.quorate.cluster.statefulset.MemberPod;
 import dev.quorate.cluster.statefulset.StatefulSetDefinition;
 import java.nio.file.Path;
@@ -38,6 +39,10 @@ final class InspectedPod implements Host {
 
     private static final Duration BINDING_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration SETTLING_TIME = Duration.ofSeconds(3);
+
+    /** A member that cannot finish its start says so every 5 seconds plus two election timeouts. */
+    private static final Duration START_ATTEMPT = Duration.ofSeconds(20);
+
     private static final ShellScript FIND_ETCD = new ShellScript(
             "search for a shell and its tools",
             "for tool in awk dd df find flock setsid sha256sum stat; do command -v $tool >/dev/null || exit; done; command -v \"$1\"");
@@ -84,8 +89,9 @@ final class InspectedPod implements Host {
     private boolean mayServeOthers() throws InterruptedException {
         List<String> names = access.definition().pods();
         return !access.await(
-                SETTLING_TIME,
-                () -> !isInReadyMajority(name(), access.get(names).values(), names.size()));
+                        SETTLING_TIME,
+                        () -> !isInReadyMajority(name(), access.get(names).values(), names.size()))
+                && !RecentErrors.showUnfinishedStart(access.recentLog(START_ATTEMPT));
     }
 
     static boolean isInReadyMajority(String name, Collection<MemberPod> pods, int members) {

@@ -11,6 +11,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.JobScope;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.cluster.log.RecentErrors;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.statefulset.MemberPod;
 import dev.quorate.cluster.statefulset.StatefulSetDefinition;
@@ -197,6 +198,18 @@ record PodAccess(StatefulSetSpec spec, Kubectl kubectl, String name, Sleeper pau
             throw kubectl().failure("read the log of the pod " + pod, result.errorText());
         }
         return PodLogLine.ofTimestamped(result.text());
+    }
+
+    /** What the member has logged within {@code period}, by the clock of its node; empty if that cannot be read. */
+    List<String> recentLog(Duration period) throws InterruptedException {
+        List<String> arguments = List.of(
+                "logs",
+                name,
+                "--container=" + spec.container(),
+                "--since=" + period.toSeconds() + "s",
+                "--tail=" + RecentErrors.LINES);
+        CommandResult result = kubectl().run(arguments, new byte[0], Kubectl.TIMEOUT);
+        return result.succeeded() ? result.text().lines().toList() : List.of();
     }
 
     /** The output of {@code command} in the member's own container; empty if it cannot be run. */

@@ -23,6 +23,6 @@ class GeneratedDisastersInStatefulSetsIT {
 
     @TestFactory
     Stream<DynamicTest> manySeeds() {
-        return seeds.tests(SeedList.drawn(getClass(), 4, 19));
+        return seeds.tests(SeedList.drawn(getClass(), 4, 19, 475161));
     }
 }
