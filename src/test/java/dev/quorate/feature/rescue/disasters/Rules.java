@@ -77,8 +77,7 @@ final class Rules {
         this.lab = lab;
         this.incident = incident;
         this.clients = clients;
-        this.causes = new StatedCauses(
-                incident::hitBy, lab.scenario().change().map(Change::causes).orElse(Set.of()));
+        this.causes = new StatedCauses(incident::hitBy, lab.scenario().change());
         this.undamaged = restores() ? incident.inBackup() : incident.onUndamagedFiles();
         acceptRestore();
         lab.transcript()

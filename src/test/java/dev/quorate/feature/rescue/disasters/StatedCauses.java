@@ -5,6 +5,7 @@ import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.feature.rescue.disasters.Fault.Kind;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ final class StatedCauses {
 
     private final Function<Kind, Set<String>> victims;
     private final Set<Cause.Kind> ofChange;
+    private final boolean moves;
     private final Set<Kind> named = EnumSet.noneOf(Kind.class);
 
     /** Connections stay stalled for a while after the fault has ended. */
@@ -24,11 +26,13 @@ final class StatedCauses {
 
     /**
      * @param victims the members that a kind of fault affects now
-     * @param ofChange the causes that an unfinished operation can have made true
+     * @param change the unfinished operation, which can have made some causes true
      */
-    StatedCauses(Function<Kind, Set<String>> victims, Set<Cause.Kind> ofChange) {
+    StatedCauses(Function<Kind, Set<String>> victims, Optional<Change> change) {
         this.victims = victims;
-        this.ofChange = ofChange;
+        this.ofChange = change.map(Change::causes).orElse(Set.of());
+        this.moves =
+                change.filter(each -> each.operation() == Change.Operation.MOVE).isPresent();
     }
 
     /** @param repairing whether an advised command has run, which may have removed a member or replaced its files */
@@ -59,7 +63,7 @@ final class StatedCauses {
     /** A recovery completes a move, but not on the members that it excludes. */
     private boolean isAboutOldPeerUrl(Cause cause, boolean repairing) {
         return repairing
-                && ofChange.contains(Cause.Kind.CONFIGURATION_DIFFERS)
+                && moves
                 && cause.kind() == Cause.Kind.HOST_OBSTACLE
                 && cause.text().contains("the member list in its data has the peer URL");
     }

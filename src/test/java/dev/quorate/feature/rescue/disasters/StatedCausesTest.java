@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.feature.rescue.disasters.Fault.Kind;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class StatedCausesTest {
 
     private final StatedCauses causes =
-            new StatedCauses(kind -> kind == Kind.FULL_DISK ? Set.of("etcd2") : Set.of(), Set.of());
+            new StatedCauses(kind -> kind == Kind.FULL_DISK ? Set.of("etcd2") : Set.of(), Optional.empty());
 
     @Test
     void anInjectedFaultIsCountedAsNamed() throws IOException {
