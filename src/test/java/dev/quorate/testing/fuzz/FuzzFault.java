@@ -1,5 +1,6 @@
 package dev.quorate.testing.fuzz;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
@@ -21,12 +22,12 @@ public record FuzzFault(String fuzzer, long seed, boolean hang, String what, Str
                 round.inputForReport());
     }
 
-    static FuzzFault hang(Fuzzer fuzzer, FuzzRound round, StackTraceElement[] stack) {
+    static FuzzFault hang(Fuzzer fuzzer, FuzzRound round, Duration limit, StackTraceElement[] stack) {
         return new FuzzFault(
                 fuzzer.name(),
                 round.seed(),
                 true,
-                "not done after " + FuzzRunner.LIMIT.toSeconds() + " s" + frames(stack),
+                "not done after " + limit.toSeconds() + " s" + frames(stack),
                 round.inputForReport());
     }
 

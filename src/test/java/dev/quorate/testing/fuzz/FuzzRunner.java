@@ -20,8 +20,7 @@ import java.util.stream.Stream;
 /** Runs rounds and watches each: what it throws, and how long it takes. The seed of round n is the first seed plus n. */
 public final class FuzzRunner {
 
-    /** A round that takes longer hangs. */
-    static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Duration LIMIT = Duration.ofSeconds(5);
 
     /** Threads that waited longer for a processor within that time say that the machine has too much to do. */
     private static final Duration BUSY = Duration.ofSeconds(1);
@@ -34,9 +33,16 @@ public final class FuzzRunner {
     private final long seed;
     private final int rounds;
     private final Duration maxDuration;
+    private final Duration limit;
 
     /** @param maxDuration after which no further round begins */
     public FuzzRunner(long seed, int rounds, Duration maxDuration) {
+        this(seed, rounds, maxDuration, LIMIT);
+    }
+
+    /** @param limit a round that takes longer hangs */
+    FuzzRunner(long seed, int rounds, Duration maxDuration, Duration limit) {
+        this.limit = limit;
         this.seed = seed;
         this.rounds = rounds;
         this.maxDuration = maxDuration;
@@ -78,7 +84,7 @@ public final class FuzzRunner {
         return new FuzzReport(fuzzer.name(), done, faults, hangs, List.copyOf(kept), took);
     }
 
-    private static Optional<FuzzFault> round(Fuzzer fuzzer, long seed) {
+    private Optional<FuzzFault> round(Fuzzer fuzzer, long seed) {
         try {
             Path directory = Files.createTempDirectory("fuzz");
             try {
@@ -92,7 +98,7 @@ public final class FuzzRunner {
     }
 
     /** On a thread of its own, since what hangs may not hear an interrupt. */
-    private static Optional<FuzzFault> watched(Fuzzer fuzzer, FuzzRound round) {
+    private Optional<FuzzFault> watched(Fuzzer fuzzer, FuzzRound round) {
         var task = new FutureTask<>(() -> {
             fuzzer.round(round);
             return round;
@@ -107,7 +113,7 @@ public final class FuzzRunner {
                     ? Optional.empty()
                     : Optional.of(FuzzFault.of(fuzzer, round, e.getCause()));
         } catch (TimeoutException e) {
-            FuzzFault hang = FuzzFault.hang(fuzzer, round, worker.getStackTrace());
+            FuzzFault hang = FuzzFault.hang(fuzzer, round, limit, worker.getStackTrace());
             worker.interrupt();
             return Optional.of(hang);
         } catch (InterruptedException e) {
@@ -115,11 +121,11 @@ public final class FuzzRunner {
         }
     }
 
-    private static void await(FutureTask<?> task) throws ExecutionException, InterruptedException, TimeoutException {
+    private void await(FutureTask<?> task) throws ExecutionException, InterruptedException, TimeoutException {
         for (int again = 0; ; again++) {
             Duration before = CpuWait.total();
             try {
-                task.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+                task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
                 return;
             } catch (TimeoutException e) {
                 if (again == TIMEOUT || CpuWait.total().minus(before).compareTo(BUSY) < 0) {

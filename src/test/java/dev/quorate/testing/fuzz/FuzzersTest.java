@@ -101,11 +101,12 @@ class FuzzersTest {
 
     @Test
     void endARoundThatHangs() {
-        FuzzReport report = run(round -> new CountDownLatch(1).await());
+        FuzzReport report = new FuzzRunner(SEED, 1, Duration.ofSeconds(10), Duration.ofSeconds(1))
+                .run(new Sample(round -> new CountDownLatch(1).await()));
 
         assertThat(report.hangCount()).isEqualTo(1);
         assertThat(report.faults().getFirst().what())
-                .startsWith("not done after 5 s")
+                .startsWith("not done after 1 s")
                 .contains("await");
     }
 
