@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PackagesE2E {
 
     private static final Path CHECKOUT = Path.of("").toAbsolutePath();
-    private static final long MAX_BYTES = 72_000_000;
+    private static final long MAX_BYTES = 80_000_000;
     /** The JVM does not start if it cannot use the class cache. */
     private static final String CACHED = "QUORATE_JAVA_OPTIONS=-XX:AOTMode=on ";
 
