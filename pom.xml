@@ -446,6 +446,12 @@
             <arg>-Werror</arg>
             <arg>-J-XX:TieredStopAtLevel=${compiler.tier}</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <!-- The compiler keeps all trees in memory, so a heap that starts small costs full collections. -->
+            <arg>-J-XX:InitialRAMPercentage=8</arg>
+            <!-- Only Linux has huge pages, and they may be disabled there. -->
+            <arg>-J-XX:+UseTransparentHugePages</arg>
+            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+            <arg>-J-Xlog:pagesize=off</arg>
           </compilerArgs>
           <parameters>true</parameters>
           <fork>true</fork>
@@ -458,7 +464,8 @@
         <configuration>
           <argLine>@src/test/jvm.options</argLine>
           <skipTests>${skipUnitTests}</skipTests>
-          <forkCount>2</forkCount>
+          <!-- A quarter of the time goes to tests that wait for a timeout or a child process. -->
+          <forkCount>3</forkCount>
           <includes>
             <include>**/*Test.java</include>
           </includes>
