@@ -11,7 +11,6 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.TlsSwitch;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.ClusterFile;
-import dev.quorate.model.spec.file.ClusterText;
 import dev.quorate.model.spec.file.FileEdits;
 import dev.quorate.model.spec.file.SettingPath;
 import java.nio.file.Files;
@@ -25,6 +24,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The cluster file on this machine, beside a {@code cluster} that may lack some of its edits. A command takes from it the edits that it
@@ -44,7 +44,12 @@ public record ClusterDraft(KnownCluster cluster) {
                 .map(file -> withAccessOf(draft, file, directory))
                 .filter(file -> !file.text().equals(draft.text()));
         ClusterDocument used = running.orElse(draft);
-        return new KnownCluster(used, applied.inPhase(used), directory, applied, running.map(ClusterDocument::text));
+        return new KnownCluster(
+                used,
+                applied.inPhase(used),
+                directory,
+                applied,
+                running.map(ClusterDocument::text).stream().toList());
     }
 
     /** No member has the TLS modes of a target before the first phase of the switch, unless a recovery gives them to all at once. */
@@ -111,7 +116,8 @@ public record ClusterDraft(KnownCluster cluster) {
 
     /** The text that the command has started from, without any edit. */
     private String unedited() {
-        return cluster.unedited()
+        return cluster.bases().stream()
+                .findFirst()
                 .or(() -> cluster.applied().inForce().map(ClusterDocument::text))
                 .orElse(cluster.document().text());
     }
@@ -121,14 +127,23 @@ public record ClusterDraft(KnownCluster cluster) {
         return new FileEdits(unedited(), onDisk().map(ClusterDocument::text).orElseGet(this::unedited));
     }
 
-    /** The edited settings that {@code cluster} lacks. */
+    /** Each text that the command has had so far. A setting in which they differ is decided by the command. */
+    private List<String> texts() {
+        return Stream.concat(
+                        cluster.bases().stream(), Stream.of(cluster.document().text()))
+                .distinct()
+                .toList();
+    }
+
+    /** The edited settings that the command has not taken. */
     public List<SettingPath> leftOut() {
-        if (cluster.unedited().isEmpty()) {
+        if (cluster.bases().isEmpty()) {
             return List.of();
         }
         FileEdits edits = edits();
-        List<SettingPath> others = new FileEdits(cluster.document().text(), edits.after()).ofMembers();
-        return edits.ofMembers().stream().filter(others::contains).toList();
+        List<SettingPath> leftOut = new ArrayList<>(edits.ofMembers());
+        texts().stream().skip(1).forEach(text -> leftOut.retainAll(new FileEdits(text, edits.after()).ofMembers()));
+        return List.copyOf(leftOut);
     }
 
     /** The edited settings that an operation on {@code cluster} applies. */
@@ -174,7 +189,7 @@ public record ClusterDraft(KnownCluster cluster) {
                                         cluster.name(),
                                         cluster.spec().members().getFirst().sshHost()));
             }
-        } else if (cluster.unedited().isPresent() && onDisk().isEmpty()) {
+        } else if (!cluster.bases().isEmpty() && onDisk().isEmpty()) {
             notes.add("using the applied settings, because %s has errors; to see them, run 'cluster lint'"
                     .formatted(file()));
         }
@@ -208,7 +223,7 @@ public record ClusterDraft(KnownCluster cluster) {
         FileEdits edits = edits();
         return valid(file(), () -> edits.madeIn(cluster.document().text(), chosen))
                 .or(() -> leftOut.stream().allMatch(chosen) ? onDisk() : Optional.empty())
-                .map(file -> cluster.with(_ -> new ClusterText(file.text())));
+                .map(file -> cluster.taking(file.text()));
     }
 
     /** The cluster with all edits, unless the file has errors. */
@@ -274,10 +289,9 @@ public record ClusterDraft(KnownCluster cluster) {
     public Map<Path, String> filesWith(String text) {
         Map<Path, String> files = new LinkedHashMap<>();
         for (Path file : List.of(file(), cluster.clusterDirectory().file())) {
-            if (cluster.unedited().isEmpty() || !Files.exists(file)) {
+            if (cluster.bases().isEmpty() || !Files.exists(file)) {
                 files.put(file, text);
-            } else if (!text.equals(unedited())
-                    || !text.equals(cluster.document().text())) {
+            } else if (!texts().equals(List.of(text))) {
                 files.put(file, edited(file, () -> merged(file, text)).orElse(text));
             }
         }
@@ -286,7 +300,10 @@ public record ClusterDraft(KnownCluster cluster) {
 
     /** A command may also undo an edit that it has taken, as when it removes a member that only the draft has. */
     private String merged(Path file, String text) {
-        String changed = changesTo(text).madeIn(ClusterFile.read(file).text(), _ -> true);
-        return new FileEdits(cluster.document().text(), text).madeIn(changed, _ -> true);
+        String merged = ClusterFile.read(file).text();
+        for (String earlier : texts()) {
+            merged = new FileEdits(earlier, text).madeIn(merged, _ -> true);
+        }
+        return merged;
     }
 }

@@ -33,23 +33,29 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A cluster as one command sees it, and the directory with its other files.
  *
  * @param document the settings that the command works with, under the path of the cluster file
  * @param applied what the members ran when the command began
- * @param unedited the text that the command has started from in place of the cluster file; empty if it uses that file as it is
+ * @param bases the text that the command has started from in place of the cluster file, and then that text with each set of edits
+ *     that it has taken; empty if it uses that file as it is
  */
 public record KnownCluster(
         ClusterDocument document,
         ClusterSpec spec,
         ClusterDirectory clusterDirectory,
         AppliedSettings applied,
-        Optional<String> unedited) {
+        List<String> bases) {
+
+    public KnownCluster {
+        bases = List.copyOf(bases);
+    }
 
     public KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDirectory clusterDirectory) {
-        this(document, spec, clusterDirectory, AppliedSettings.read(clusterDirectory), Optional.empty());
+        this(document, spec, clusterDirectory, AppliedSettings.read(clusterDirectory), List.of());
     }
 
     /** @throws OperatorException if the file has errors */
@@ -62,7 +68,7 @@ public record KnownCluster(
     /** @throws OperatorException if the file has errors */
     public static KnownCluster of(ClusterDocument document, ClusterDirectory clusterDirectory) {
         AppliedSettings applied = AppliedSettings.read(clusterDirectory);
-        return new KnownCluster(document, applied.inPhase(document), clusterDirectory, applied, Optional.empty());
+        return new KnownCluster(document, applied.inPhase(document), clusterDirectory, applied, List.of());
     }
 
     /**
@@ -91,7 +97,7 @@ public record KnownCluster(
 
     /** The same cluster as its members run it now. */
     public KnownCluster withoutDraft() {
-        return withoutDraft(unedited.isPresent() ? ClusterFile.read(document.file()) : document, clusterDirectory);
+        return withoutDraft(bases.isEmpty() ? document : ClusterFile.read(document.file()), clusterDirectory);
     }
 
     /** The edits of its cluster file that have not been applied. */
@@ -99,11 +105,22 @@ public record KnownCluster(
         return new ClusterDraft(this);
     }
 
+    /** The cluster with {@code text}, which has some edits of its draft. */
+    KnownCluster taking(String text) {
+        KnownCluster edited = with(_ -> new ClusterText(text));
+        List<String> all = Stream.concat(bases.stream(), Stream.of(text)).toList();
+        return new KnownCluster(edited.document, edited.spec, clusterDirectory, applied, all);
+    }
+
     /** The same settings, with the records as they are now. */
     public KnownCluster reread() {
         AppliedSettings now = AppliedSettings.read(clusterDirectory);
         return new KnownCluster(
-                document, now.inPhase(document), clusterDirectory, now, unedited.map(_ -> document.text()));
+                document,
+                now.inPhase(document),
+                clusterDirectory,
+                now,
+                bases.isEmpty() ? List.of() : List.of(document.text()));
     }
 
     /** The same cluster, as its directory describes it now, without a draft. */
@@ -113,18 +130,18 @@ public record KnownCluster(
 
     /** The same cluster in another phase of a switch to TLS. */
     public KnownCluster during(TlsSwitch change) {
-        return new KnownCluster(document, change.applyTo(document.spec()), clusterDirectory, applied, unedited);
+        return new KnownCluster(document, change.applyTo(document.spec()), clusterDirectory, applied, bases);
     }
 
     /** The same cluster, whose hosts show the phase of {@code change} instead of the recorded one. */
     public KnownCluster foundIn(TlsSwitch change) {
         return new KnownCluster(
-                document, change.applyTo(document.spec()), clusterDirectory, applied.during(change), unedited);
+                document, change.applyTo(document.spec()), clusterDirectory, applied.during(change), bases);
     }
 
     /** The same cluster after a switch to TLS. */
     public KnownCluster switched() {
-        return new KnownCluster(document, document.spec(), clusterDirectory, applied, unedited);
+        return new KnownCluster(document, document.spec(), clusterDirectory, applied, bases);
     }
 
     /**
@@ -143,7 +160,7 @@ public record KnownCluster(
                 .madeIn(document.text(), SettingPath::isTuning);
         ClusterDocument rebuilt = ClusterDocument.parse(document.file(), text);
         return rebuilt.faults().isEmpty()
-                ? new KnownCluster(rebuilt, applied.inPhase(rebuilt), clusterDirectory, applied, Optional.of(text))
+                ? new KnownCluster(rebuilt, applied.inPhase(rebuilt), clusterDirectory, applied, List.of(text))
                 : this;
     }
 
@@ -169,7 +186,7 @@ public record KnownCluster(
         if (!changed.faults().isEmpty()) {
             throw refusal.apply(changed.faults());
         }
-        return new KnownCluster(changed, applied.inPhase(changed), clusterDirectory, applied, unedited);
+        return new KnownCluster(changed, applied.inPhase(changed), clusterDirectory, applied, bases);
     }
 
     private OperatorException invalidChange(List<Finding> faults) {

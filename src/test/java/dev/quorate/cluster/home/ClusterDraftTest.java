@@ -184,6 +184,19 @@ class ClusterDraftTest {
     }
 
     @Test
+    void anEditThatACommandTakesAndSetsBackIsUndoneInTheDraft() throws IOException {
+        KnownCluster cluster = beside(APPLIED.replace("3.5.30", "3.6.16") + LIMIT)
+                .draft()
+                .take(path -> path.isIn("etcd"))
+                .with(text -> text.with("etcd", "version", "3.5.30"));
+
+        assertThat(cluster.draft().taken()).isEmpty();
+        assertThat(ClusterDraft.listed(cluster.draft().leftOut())).isEqualTo("configuration.options.max-request-bytes");
+        assertThat(cluster.draft().filesWith(cluster.document().text()))
+                .containsEntry(directory.file(), APPLIED + LIMIT);
+    }
+
+    @Test
     void aCommandThatChangesNoSettingLeavesABrokenDraftAlone() throws IOException {
         beside("typo: [").keep();
 

@@ -130,7 +130,7 @@ public record Sandbox(StateDirectory stateDirectory, ClusterHosts hosts, NewSand
                 ? Optional.empty()
                 : EarlierSandbox.in(clusterDirectory().directory());
         if (!Files.exists(file)
-                || (cluster.unedited().isEmpty()
+                || (cluster.bases().isEmpty()
                         && !ClusterFile.read(file)
                                 .text()
                                 .equals(cluster.document().text()))) {

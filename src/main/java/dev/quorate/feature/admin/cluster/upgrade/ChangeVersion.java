@@ -8,6 +8,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.rolling.VersionStages;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.records.UnfinishedOperation;
@@ -15,6 +16,8 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
 
@@ -106,6 +109,12 @@ record ChangeVersion(
 
     @Override
     public Risk risk(PlanReport preview) {
+        List<StepOutcome> restarts = preview.outcomes().stream()
+                .filter(outcome -> outcome.step().isPausePoint())
+                .toList();
+        if (!restarts.isEmpty() && restarts.stream().allMatch(outcome -> outcome.before() instanceof StepState.Done)) {
+            return ClusterUp.asShown(preview);
+        }
         return new Risk.Disruption(
                 "each member will be restarted with etcd %s, one at a time".formatted(rung.version()));
     }
