@@ -4,6 +4,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.ForeignRenewal;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperation.Kind;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -63,9 +64,16 @@ public final class OperationRules {
 
     private OperationRules() {}
 
-    /** The verdict of the table, except that every operation ends its own record. */
+    /** The verdict of the table, except that every operation ends its own record, and for two states that only the files of {@code cluster} show. */
     public static Verdict of(ClusterOperation operation, UnfinishedOperation other, KnownCluster cluster) {
         if (operation.records(cluster).stream().anyMatch(own -> replaces(own, other))) {
+            return Verdict.ENDS;
+        }
+        // Until its first phase, a switch to TLS has changed no member, so its paused 'cluster up' may take another
+        // file.
+        if (other.kind() == Kind.TLS_SWITCH
+                && operation.kind() == OperationKind.UP
+                && !Files.exists(cluster.clusterDirectory().tlsSwitch())) {
             return Verdict.ENDS;
         }
         // The cluster file is applied with the certificates of this machine, which may not be the renewed ones.

@@ -46,6 +46,9 @@ public final class RollingChange {
     /** Whether this run, or one that it continues, may have switched a member. */
     private volatile boolean progressed;
 
+    /** The unfinished operations of other runs that the present operation ends, as the hosts know them. */
+    private List<UnfinishedOperation.Kind> ended = List.of();
+
     public RollingChange(OperationRunner operations, ChangeOrder order) {
         this.operations = operations;
         this.order = order;
@@ -63,6 +66,8 @@ public final class RollingChange {
         if (cluster.isNew() || invocation.dryRun()) {
             return operations.run(RunRequest.of(invocation, cluster, operation));
         }
+        ended = new UnfinishedCheck(operation, cluster)
+                .ended().stream().map(other -> other.kind().onHosts()).toList();
         PlanReport report = runRecorded(invocation, cluster, operation);
         if (last) {
             operations.access().withRecords(cluster, this::finish);
@@ -126,16 +131,20 @@ public final class RollingChange {
         return own.isPresent();
     }
 
-    /** A run that had nothing left to do also ends the interrupted one that it repeats. */
+    /** A run that had nothing left to do also ends the interrupted one that it repeats or abandons. */
     private boolean finish(ChangeRecords records) throws InterruptedException {
         boolean own = records.read().stream()
                 .anyMatch(copy -> recorded.isEmpty()
-                        ? copy.order().isSameAs(order)
+                        ? copy.order().isSameAs(order) || ends(copy)
                         : copy.run().equals(run));
         if (own) {
             records.delete();
         }
         return own;
+    }
+
+    private boolean ends(ChangeRecord other) {
+        return ended.contains(other.order().kind().operation());
     }
 
     /** Decides before each change of one operation whether it may be made. */
@@ -204,7 +213,8 @@ public final class RollingChange {
          */
         private void takeOver(ChangeRecord other, String console) {
             boolean same = other.order().isSameAs(order)
-                    || (other.order().kind() == order.kind() && OperationRules.takesAnotherTarget(kind));
+                    || (other.order().kind() == order.kind()
+                            && (OperationRules.takesAnotherTarget(kind) || ends(other)));
             progressed |= other.order().kind() != ChangeOrder.Kind.UP;
             boolean continues = same && (order.resumed() || !other.mayRunBesides(console));
             if (other.holdsBack(console) && !continues) {

@@ -17,7 +17,9 @@ import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperation.Kind;
 import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.command.Invocation;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.stream.Stream;
 
 /** Applies the {@link OperationRules} to one operation. It reads the records of this machine once, and only if they matter. */
@@ -27,7 +29,15 @@ final class UnfinishedCheck {
     private final KnownCluster cluster;
     private final Lazy<List<UnfinishedOperation>> local;
 
+    /** Notes that are true only if the hosts show nothing to wait for. */
+    private final Queue<Runnable> unsaid;
+
     UnfinishedCheck(ClusterOperation operation, KnownCluster cluster) {
+        this(operation, cluster, new ArrayDeque<>());
+    }
+
+    private UnfinishedCheck(ClusterOperation operation, KnownCluster cluster, Queue<Runnable> unsaid) {
+        this.unsaid = unsaid;
         this.operation = operation;
         this.cluster = cluster;
         this.local = new Lazy<>(() -> UnfinishedOperations.of(cluster.clusterDirectory()));
@@ -35,7 +45,7 @@ final class UnfinishedCheck {
 
     /** For the check under the lock: another console may have run since the records were read. */
     UnfinishedCheck afresh() {
-        return new UnfinishedCheck(operation, cluster);
+        return new UnfinishedCheck(operation, cluster, unsaid);
     }
 
     /**
@@ -43,9 +53,15 @@ final class UnfinishedCheck {
      * @throws OperatorException if the operation must wait for an unfinished one
      */
     void require(List<NodeLayout> reached, OperationTools tools, boolean askHosts) {
-        if (operation.kind() == OperationKind.UNRESTRICTED) {
-            return;
+        if (operation.kind() != OperationKind.UNRESTRICTED) {
+            refuseIfWaiting(reached, tools, askHosts);
         }
+        while (!unsaid.isEmpty()) {
+            unsaid.remove().run();
+        }
+    }
+
+    private void refuseIfWaiting(List<NodeLayout> reached, OperationTools tools, boolean askHosts) {
         List<NodeLayout> asked = askHosts && OperationRules.waitsForRollingChanges(operation.kind())
                 ? reached.stream().filter(member -> !member.joins()).toList()
                 : List.of();
@@ -77,7 +93,7 @@ final class UnfinishedCheck {
         }
         others().forEach(other -> {
             if (ends(other)) {
-                invocation.note(other.statement() + ". This command ends it.");
+                unsaid.add(() -> invocation.note(other.statement() + ". This command ends it."));
             } else if (verdict(other) != Verdict.WAITS || other.kind() == Kind.RECOVERY) {
                 invocation.note(other.note());
             }

@@ -16,9 +16,11 @@ import dev.quorate.base.files.Sha256;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.base.time.WorkingClock;
 import dev.quorate.change.journal.ChangeOrder;
+import dev.quorate.change.journal.ChangeRecord;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.operation.OperationRules;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.PlanOptions;
@@ -797,6 +799,71 @@ class SeveralHomesTest {
                         .withRecords(bob.cluster(), ChangeRecords::open)
                         .isPresent())
                 .isEqualTo(reached);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void clusterUpEndsAPausedSwitchToTlsThatHasNoPhaseYet(boolean changes) throws Exception {
+        pause(UnfinishedOperations.tlsSwitch("prod"), ChangeOrder.Kind.UP);
+        var line = FlagCommand.line().assumingYes();
+
+        up(line, changes);
+
+        assertThat(line.notes()).filteredOn(note -> note.contains("ends it")).hasSize(1);
+        assertThat(UnfinishedOperations.of(alice.directory)).isEmpty();
+        assertThat(runner().access().withRecords(bob.cluster(), ChangeRecords::open))
+                .isEmpty();
+    }
+
+    @Test
+    void aCommandThatIsRefusedDoesNotPromiseToEndAPausedChange() throws Exception {
+        pause(
+                UnfinishedOperation.of(UnfinishedOperation.Kind.VERSION, "cluster upgrade 3.6.16", "prod"),
+                ChangeOrder.Kind.UPGRADE);
+        var line = FlagCommand.line().assumingYes();
+
+        assertThatThrownBy(() -> up(line, true)).hasMessageContaining("it was paused by");
+
+        assertThat(line.notes()).noneMatch(note -> note.contains("ends it"));
+    }
+
+    private void pause(UnfinishedOperation operation, ChangeOrder.Kind kind) throws Exception {
+        new OperationJournal(alice.directory).put(operation.in(UnfinishedOperation.State.PAUSED, ""));
+        var order = new ChangeOrder(kind, List.of("earlier"), Duration.ZERO);
+        runner().access()
+                .withRecords(
+                        alice.cluster(),
+                        records -> records.write(
+                                new ChangeRecord(order, ChangeRecord.State.PAUSED, "run", records.console())));
+    }
+
+    private void up(FakeInvocation line, boolean changes) throws Exception {
+        new RollingChange(runner(), new ChangeOrder(ChangeOrder.Kind.UP, List.of("later"), Duration.ZERO))
+                .run(line, alice.cluster(), new Up(changes), true);
+    }
+
+    /** Like {@code cluster up} with the file that the members already run. */
+    private record Up(boolean changes) implements ClusterOperation {
+
+        @Override
+        public String name() {
+            return "cluster up";
+        }
+
+        @Override
+        public OperationKind kind() {
+            return OperationKind.UP;
+        }
+
+        @Override
+        public List<Stage> plan(OperationContext cluster) {
+            return changes ? new Touch(RecordUse.CHANGE, _ -> {}).plan(cluster) : List.of();
+        }
+
+        @Override
+        public Risk risk(PlanReport preview) {
+            return Risk.Disruption.AS_SHOWN;
+        }
     }
 
     private record Failing(StepLabel label, boolean isPausePoint) implements Step {
