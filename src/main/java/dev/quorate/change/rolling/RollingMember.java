@@ -94,11 +94,7 @@ public record RollingMember(
                 return Need.YES;
             }
         }
-        return changes.stream().anyMatch(RollingMember::isUnknown) ? Need.UNKNOWN : Need.NO;
-    }
-
-    private static boolean isUnknown(Awaited change) {
-        return change.step().last() instanceof StepState.UnknownUntil;
+        return changes.stream().anyMatch(Awaited::isUnknown) ? Need.UNKNOWN : Need.NO;
     }
 
     /** @param own the cluster, at the endpoints of {@code node} alone */
@@ -169,7 +165,7 @@ public record RollingMember(
 
     /** Whether {@link #restart} may still have something to do, by the latest inspection of each change. */
     boolean mayNeedRestart() {
-        return need == Need.YES || changes.stream().anyMatch(change -> change.isOpen() || isUnknown(change));
+        return need == Need.YES || changes.stream().anyMatch(change -> change.isOpen() || change.isUnknown());
     }
 
     public boolean runs() {

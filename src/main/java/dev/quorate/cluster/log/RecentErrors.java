@@ -80,7 +80,15 @@ public record RecentErrors(List<Repeated> errors, int sameExits, RecurringFaults
 
     /** Whether the member has yet to serve its first client. {@code log} must be recent, because its level may hide that it is ready. */
     public static boolean showUnfinishedStart(List<String> log) {
-        return log.reversed().stream().takeWhile(line -> !line.contains(READY)).anyMatch(NOT_ANNOUNCED.asPredicate());
+        return sinceReady(log).stream().anyMatch(NOT_ANNOUNCED.asPredicate());
+    }
+
+    /** What preceded a good start has not kept the member from serving. */
+    private static List<String> sinceReady(List<String> log) {
+        return log.reversed().stream()
+                .takeWhile(line -> !line.contains(READY))
+                .toList()
+                .reversed();
     }
 
     /** The errors from before a start by a person may have been repaired. */
@@ -92,8 +100,7 @@ public record RecentErrors(List<Repeated> errors, int sameExits, RecurringFaults
     }
 
     private static List<Repeated> besides(Optional<String> fatal, List<String> run) {
-        // What preceded a good start has not kept the member from serving.
-        return grouped(run.reversed().stream().takeWhile(line -> !line.contains(READY)).toList().reversed().stream()
+        return grouped(sinceReady(run).stream()
                 .takeWhile(STOPPING.asPredicate().negate())
                 .map(LogLine::of)
                 .filter(line -> !line.text().contains(PLAIN_CLIENT))

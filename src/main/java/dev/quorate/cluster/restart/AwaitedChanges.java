@@ -33,6 +33,11 @@ public record AwaitedChanges(Node node, List<Awaited> steps) implements RestartC
             return step.last() instanceof StepState.Needed(String why, List<Change> changes)
                     && changes.stream().anyMatch(counts);
         }
+
+        /** Whether the result of that inspection depends on a step that has yet to run. */
+        public boolean isUnknown() {
+            return step.last() instanceof StepState.UnknownUntil;
+        }
     }
 
     public AwaitedChanges {
@@ -53,8 +58,8 @@ public record AwaitedChanges(Node node, List<Awaited> steps) implements RestartC
 
     private StepState unknown() {
         return steps.stream()
+                .filter(Awaited::isUnknown)
                 .map(each -> each.step().last())
-                .filter(StepState.UnknownUntil.class::isInstance)
                 .findFirst()
                 .orElseGet(StepState::done);
     }

@@ -183,33 +183,25 @@ record PodAccess(StatefulSetSpec spec, Kubectl kubectl, String name, Sleeper pau
 
     /** @param previous whether to read the run of the container before the current one; empty if there was none */
     List<PodLogLine> log(String pod, int lines, boolean previous) throws InterruptedException {
-        CommandResult result = kubectl()
-                .run(
-                        List.of(
-                                "logs",
-                                pod,
-                                "--container=" + spec.container(),
-                                "--timestamps",
-                                "--tail=" + lines,
-                                "--previous=" + previous),
-                        new byte[0],
-                        Kubectl.TIMEOUT);
+        CommandResult result = logs(pod, lines, "--previous=" + previous);
         if (!result.succeeded() && !previous) {
             throw kubectl().failure("read the log of the pod " + pod, result.errorText());
         }
         return PodLogLine.ofTimestamped(result.text());
     }
 
-    /** What the member has logged within {@code period}, by the clock of its node; empty if that cannot be read. */
+    /** What the member has logged within {@code period}, by the clock of its node; empty if Kubernetes refuses to show it. */
     List<String> recentLog(Duration period) throws InterruptedException {
-        List<String> arguments = List.of(
-                "logs",
-                name,
-                "--container=" + spec.container(),
-                "--since=" + period.toSeconds() + "s",
-                "--tail=" + RecentErrors.LINES);
-        CommandResult result = kubectl().run(arguments, new byte[0], Kubectl.TIMEOUT);
-        return result.succeeded() ? result.text().lines().toList() : List.of();
+        CommandResult result = logs(name, RecentErrors.LINES, "--since=" + period.toSeconds() + "s");
+        return PodLogLine.ofTimestamped(result.text()).stream()
+                .map(PodLogLine::text)
+                .toList();
+    }
+
+    private CommandResult logs(String pod, int lines, String selection) throws InterruptedException {
+        List<String> arguments =
+                List.of("logs", pod, "--container=" + spec.container(), "--timestamps", "--tail=" + lines, selection);
+        return kubectl().run(arguments, new byte[0], Kubectl.TIMEOUT);
     }
 
     /** The output of {@code command} in the member's own container; empty if it cannot be run. */
