@@ -43,6 +43,11 @@ public record SwitchMember(
         this(action, member, files, restart, Optional.empty());
     }
 
+    /** Whether the member gets another name, address, port or data directory. */
+    public boolean moves() {
+        return action.equals(MOVE);
+    }
+
     @Override
     public Optional<Node> affected() {
         return files.stream()

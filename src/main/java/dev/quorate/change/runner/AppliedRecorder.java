@@ -3,6 +3,7 @@ package dev.quorate.change.runner;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationRules;
+import dev.quorate.change.rolling.SwitchMember;
 import dev.quorate.change.step.certificate.IssueCertificates;
 import dev.quorate.change.step.host.FetchBinaries;
 import dev.quorate.change.step.member.AddMember;
@@ -21,7 +22,10 @@ import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.model.spec.TlsSwitch;
 import java.nio.file.Files;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Keeps the {@link AppliedSettings} up to date during one operation. If that {@link ClusterOperation#savesFile}, its file becomes the
@@ -34,6 +38,9 @@ final class AppliedRecorder implements StepGate, PlanListener {
     private final Consumer<String> notes;
     private final boolean applies;
     private boolean due;
+
+    /** The members that this run has recorded before their move. */
+    private final Set<String> moving = ConcurrentHashMap.newKeySet();
 
     AppliedRecorder(KnownCluster cluster, ClusterOperation operation, Consumer<String> notes) {
         this.cluster = cluster;
@@ -76,22 +83,45 @@ final class AppliedRecorder implements StepGate, PlanListener {
         if (step.changes() && !prepares) {
             save();
         }
+        if (step.unwrapped() instanceof SwitchMember change && change.moves()) {
+            beforeMove(change.member());
+        }
     }
 
-    /** During a switch to TLS, the phase says what the members run. */
+    /**
+     * Only the record says where a member has to be moved back from, so it is written first: the move may be interrupted anywhere. A
+     * member that already has a file of its own keeps that until it has left the places in it.
+     */
+    private void beforeMove(String member) {
+        if (applies && !cluster.applied().switched().containsKey(member)) {
+            moving.add(member);
+            record(member, settings -> withMember(settings, member));
+        }
+    }
+
     @Override
     public void stepFinished(StepOutcome outcome) {
         Step step = outcome.step();
+        String member = step.target();
         boolean switches = applies && step.completesMember();
-        if (!outcome.changed()
-                || cluster.isSwitchingToTls()
-                || cluster.spec().member(step.target()).isEmpty()) {
-            return;
+        if (outcome.changed() && (switches || step.unwrapped() instanceof AddMember)) {
+            record(member, settings -> withMember(settings, member));
         }
-        if (switches || step.unwrapped() instanceof AddMember) {
-            orWarn(
-                    "the new settings of " + step.target(),
-                    () -> journal.update(settings -> withMember(settings, step.target())));
+        if (moving.remove(member) && hasGoneBack(outcome)) {
+            record(member, settings -> settings.without(member));
+        }
+    }
+
+    private static boolean hasGoneBack(StepOutcome outcome) {
+        return outcome.failure().filter(OperatorException.class::isInstance).isPresent()
+                && outcome.step().unwrapped() instanceof SwitchMember change
+                && change.wayBack().isPresent();
+    }
+
+    /** During a switch to TLS, the phase says what the members run. */
+    private void record(String member, UnaryOperator<AppliedSettings> change) {
+        if (!cluster.isSwitchingToTls() && cluster.spec().member(member).isPresent()) {
+            orWarn("the new settings of " + member, () -> journal.update(change));
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * What the members of a cluster run. The cluster file is only a draft of that until a command applies it.
  *
  * @param complete the file that all members matched last; empty if none is known
- * @param switched the file of each member that has been given another one since
+ * @param switched the file of each member that has been given another one since, or has begun to move to its places
  * @param target the file that a change has begun to apply
  * @param tlsSwitch an unfinished switch to TLS, whose phase overrides the TLS modes of all these files
  */
@@ -88,6 +88,11 @@ public record AppliedSettings(
             members.put(member, file);
         }
         return new AppliedSettings(complete, members, target, tlsSwitch);
+    }
+
+    /** After {@code member} has returned to the file that all members matched last. */
+    public AppliedSettings without(String member) {
+        return complete.map(file -> with(member, file)).orElse(this);
     }
 
     /** After a change was given up. Its target becomes a draft again, unless a member already runs it. */

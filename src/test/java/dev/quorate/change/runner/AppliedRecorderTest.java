@@ -2,9 +2,15 @@ package dev.quorate.change.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.rolling.ReplaceCertificates;
 import dev.quorate.change.rolling.RollingMember;
+import dev.quorate.change.rolling.SwitchMember;
+import dev.quorate.change.rolling.WayBack;
 import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -29,6 +35,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AppliedRecorderTest {
 
@@ -49,6 +57,7 @@ class AppliedRecorderTest {
           tls: {clients: none, peers: none}
         """;
     private static final String LIMIT = "  options: {max-request-bytes: 2000}\n";
+    private static final String PORT = "  ports: {peer: 2390}\n";
 
     @TempDir
     Path home;
@@ -125,6 +134,52 @@ class AppliedRecorderTest {
     }
 
     @Test
+    void aMemberWhoseConsoleIsKilledDuringItsMoveCanBeMovedBack() {
+        recorderOf(APPLIED + PORT).before(move(true));
+        new AppliedJournal(directory).abandonTarget();
+
+        assertThat(movedBack()).containsExactly("etcd1");
+    }
+
+    @Test
+    void aMemberWhoseConsoleIsKilledOnItsWayBackCanStillBeMovedBack() {
+        recorderOf(APPLIED + PORT).before(move(true));
+
+        recorderOf(APPLIED).before(move(true));
+
+        assertThat(movedBack()).containsExactly("etcd1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, 0", "false, false, 1", "true, true, 1"})
+    void aMoveThatFailsStaysOnRecordUnlessItWasUndone(boolean undoes, boolean interrupted, int moved) {
+        AppliedRecorder recorder = recorderOf(APPLIED + PORT);
+        Step step = move(undoes);
+        FailureException failure = interrupted
+                ? new Interruption(new InterruptedException())
+                : OperatorException.of(ExitCode.ERROR, "the port is in use");
+        recorder.before(step);
+
+        recorder.stepFinished(
+                new StepOutcome(step, StepState.needed("due"), false, Optional.of(failure), Duration.ZERO));
+
+        assertThat(movedBack()).hasSize(moved);
+    }
+
+    private static Step move(boolean undoes) {
+        Optional<WayBack> back = undoes ? Optional.of(new WayBack(null, List::of)) : Optional.empty();
+        return new SwitchMember("move member", "etcd1", List.of(), null, back);
+    }
+
+    /** The members that the first file would move now. */
+    private List<String> movedBack() {
+        return drafted(APPLIED).layouts(each -> new FakeHost(each.name())).stream()
+                .filter(layout -> layout.move().isPresent())
+                .map(NodeLayout::name)
+                .toList();
+    }
+
+    @Test
     void aMemberThatCannotBeRecordedDoesNotStopThePlan() throws IOException {
         Files.writeString(directory.path(StateFile.MOVES), "not a directory");
 
@@ -134,9 +189,14 @@ class AppliedRecorderTest {
     }
 
     private AppliedRecorder begun() {
-        var recorder = new AppliedRecorder(drafted(APPLIED + LIMIT), new ClusterUp(PlanOptions.NONE), notes::add);
-        recorder.begin(Optional.empty());
+        AppliedRecorder recorder = recorderOf(APPLIED + LIMIT);
         recorder.before(new Restart("etcd1"));
+        return recorder;
+    }
+
+    private AppliedRecorder recorderOf(String file) {
+        var recorder = new AppliedRecorder(drafted(file), new ClusterUp(PlanOptions.NONE), notes::add);
+        recorder.begin(Optional.empty());
         return recorder;
     }
 
