@@ -25,6 +25,11 @@ record Change(Operation operation, int steps, Stop stop, Event event, boolean ab
     /** From this seed on, a colleague takes over. */
     static final long FIRST_TAKEOVER = 1_000_000;
 
+    /** The first step of a restore writes only to this machine, so a colleague would find nothing to take over. */
+    Change {
+        steps = operation == Operation.RESTORE && event.isTakeover() ? Math.max(steps, 2) : steps;
+    }
+
     enum Operation {
         SETTINGS(2, true),
         UPGRADE(8, true),

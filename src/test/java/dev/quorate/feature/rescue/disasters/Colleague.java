@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.disasters;
 
 import dev.quorate.Program;
+import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
@@ -103,9 +104,11 @@ final class Colleague {
 
     /** A copy that lacks the change or has the old CA must not be applied, and the refusal must say how to update it. */
     void updateCopy() throws IOException, InterruptedException {
-        Path first = new ClusterDirectory(lab.home().resolve(FIRST)).file();
-        if (Files.mismatch(first, cluster.file()) >= 0
-                || Files.exists(first.resolveSibling("journal/retired-authorities"))) {
+        var first = new ClusterDirectory(lab.home().resolve(FIRST));
+        // An edit is no part of the change until a step is about to apply it.
+        String inForce = AppliedSettings.read(first).inForce().orElseThrow().text();
+        if (!inForce.equals(Files.readString(cluster.file()))
+                || Files.exists(first.directory().resolve("journal/retired-authorities"))) {
             String update = "cluster adopt lab --update";
             Program.Result result = lab.type("cluster up lab --yes");
             Rules.require(8, result.status() != 0 && result.text().contains(update), "a stale copy was not refused");

@@ -35,6 +35,6 @@ class UnfinishedChangesIT {
     @TestFactory
     Stream<DynamicTest> aColleagueTakesOver() {
         long first = Change.FIRST_TAKEOVER;
-        return seeds.tests(SeedList.chosen(first + "-" + (first + 17)));
+        return seeds.tests(SeedList.chosen(first + "-" + (first + 17) + ",1000214,1000266,1000789"));
     }
 }
