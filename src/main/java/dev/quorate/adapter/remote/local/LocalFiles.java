@@ -4,10 +4,12 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.files.Sha256;
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -185,6 +187,9 @@ record LocalFiles(String host, Path root) implements HostFiles {
     private <T> T attempt(String verb, Path path, Attempt<T> attempt) {
         try {
             return attempt.make();
+        } catch (ClosedByInterruptException e) {
+            Thread.interrupted(); // the exception now stands for it, and the runner has yet to look at the members
+            throw new Interruption(e);
         } catch (IOException e) {
             String what = "cannot %s %s on %s: %s".formatted(verb, path, host, Reasons.of(e));
             throw OperatorException.of(ExitCode.IO, what, e);

@@ -10,6 +10,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +36,17 @@ class LocalHostTest {
         CommandResult result = host.run(ShellCommand.reads("printf", "%s|", "a b", "$HOME", "it's", "*"));
 
         assertThat(result.text()).isEqualTo("a b|$HOME|it's|*|");
+    }
+
+    @Test
+    void ctrlCDuringAWriteIsNoFaultOfTheDisk() {
+        Thread.currentThread().interrupt();
+        try {
+            assertThatThrownBy(() -> host.files().write(directory.resolve("file"), new byte[1], FileAccess.PRIVATE))
+                    .isInstanceOf(Interruption.class);
+        } finally {
+            Thread.interrupted();
+        }
     }
 
     @Test
