@@ -64,13 +64,12 @@ public final class OperationRules {
 
     private OperationRules() {}
 
-    /** The verdict of the table, except that every operation ends its own record, and for two states that only the files of {@code cluster} show. */
+    /** The verdict of the table, except that every operation ends its own record. Two further cases depend on the files of {@code cluster}. */
     public static Verdict of(ClusterOperation operation, UnfinishedOperation other, KnownCluster cluster) {
         if (operation.records(cluster).stream().anyMatch(own -> replaces(own, other))) {
             return Verdict.ENDS;
         }
-        // Until its first phase, a switch to TLS has changed no member, so its paused 'cluster up' may take another
-        // file.
+        // Before its first phase, a switch to TLS has restarted no member, so even a paused one can be given up.
         if (other.kind() == Kind.TLS_SWITCH
                 && operation.kind() == OperationKind.UP
                 && !Files.exists(cluster.clusterDirectory().tlsSwitch())) {

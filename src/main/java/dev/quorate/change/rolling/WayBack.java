@@ -4,7 +4,9 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.format.datadir.MemberDatabase;
@@ -87,6 +89,23 @@ public record WayBack(RestartMember restart, ChangedFiles files, List<Step> undo
             return withUndo(result, notUndone.isPresent() ? undoTheRest() : notUndone);
         } catch (OperatorException e) {
             return Optional.of(PreviousFiles.notPutBack(e));
+        }
+    }
+
+    /** Whether the {@link #undo} steps are done; false if that cannot be checked. */
+    public boolean hasNothingToUndo() {
+        try {
+            for (Step step : undo) {
+                if (!(step.inspect() instanceof StepState.Done)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (OperatorException e) {
+            Tolerated.failure("check what a failed change has left", e);
+            return false;
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
         }
     }
 

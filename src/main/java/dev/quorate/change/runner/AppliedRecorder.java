@@ -4,6 +4,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationRules;
 import dev.quorate.change.rolling.SwitchMember;
+import dev.quorate.change.rolling.WayBack;
 import dev.quorate.change.step.certificate.IssueCertificates;
 import dev.quorate.change.step.host.FetchBinaries;
 import dev.quorate.change.step.member.AddMember;
@@ -89,8 +90,8 @@ final class AppliedRecorder implements StepGate, PlanListener {
     }
 
     /**
-     * Only the record says where a member has to be moved back from, so it is written first: the move may be interrupted anywhere. A
-     * member that already has a file of its own keeps that until it has left the places in it.
+     * A move can be interrupted anywhere, and only the record says where to move the member back from, so the record is written first.
+     * A member that is already on record keeps its entry until the move is complete, because it may still be at that earlier place.
      */
     private void beforeMove(String member) {
         if (applies && !cluster.applied().switched().containsKey(member)) {
@@ -115,7 +116,7 @@ final class AppliedRecorder implements StepGate, PlanListener {
     private static boolean hasGoneBack(StepOutcome outcome) {
         return outcome.failure().filter(OperatorException.class::isInstance).isPresent()
                 && outcome.step().unwrapped() instanceof SwitchMember change
-                && change.wayBack().isPresent();
+                && change.wayBack().filter(WayBack::hasNothingToUndo).isPresent();
     }
 
     /** During a switch to TLS, the phase says what the members run. */

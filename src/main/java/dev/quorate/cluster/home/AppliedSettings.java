@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * What the members of a cluster run. The cluster file is only a draft of that until a command applies it.
  *
  * @param complete the file that all members matched last; empty if none is known
- * @param switched the file of each member that has been given another one since, or has begun to move to its places
+ * @param switched the file of each member that has been given another one since; a move counts from its beginning
  * @param target the file that a change has begun to apply
  * @param tlsSwitch an unfinished switch to TLS, whose phase overrides the TLS modes of all these files
  */

@@ -160,10 +160,25 @@ class AppliedRecorderTest {
                 : OperatorException.of(ExitCode.ERROR, "the port is in use");
         recorder.before(step);
 
-        recorder.stepFinished(
-                new StepOutcome(step, StepState.needed("due"), false, Optional.of(failure), Duration.ZERO));
+        recorder.stepFinished(failed(step, failure));
 
         assertThat(movedBack()).hasSize(moved);
+    }
+
+    @Test
+    void aMoveStaysOnRecordIfItsWayBackHasLeftTheNewPeerUrl() {
+        AppliedRecorder recorder = recorderOf(APPLIED + PORT);
+        var back = new WayBack(null, List::of, List.of(new Restart("etcd1")));
+        Step step = new SwitchMember("move member", "etcd1", List.of(), back);
+        recorder.before(step);
+
+        recorder.stepFinished(failed(step, OperatorException.of(ExitCode.ERROR, "the port is in use")));
+
+        assertThat(movedBack()).containsExactly("etcd1");
+    }
+
+    private static StepOutcome failed(Step step, FailureException failure) {
+        return new StepOutcome(step, StepState.needed("due"), false, Optional.of(failure), Duration.ZERO);
     }
 
     private static Step move(boolean undoes) {
