@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param state what the members say together; empty if no endpoint returned the member list
  * @param refusal why etcd refuses to answer this user, if it does
- * @param silence why the first endpoint does not answer, if none does, or why none can be asked
+ * @param silence why no endpoint answers, if none does, or why none can be asked
  * @param expired certificates of this machine that have expired
  * @param serving collected only with a quorum
  */
@@ -48,7 +48,7 @@ public record ClientEvidence(
         return endpoints.stream().flatMap(endpoint -> endpoint.cluster().stream());
     }
 
-    /** Why no endpoint has answered. A member that has said that it has no leader tells more than those that are down. */
+    /** Why no endpoint has answered. A member without a leader tells most, and a failed handshake tells more than a member that is down. */
     public static Optional<Failure> silenceOf(ProbeResult result) {
         List<Failure> failures = result instanceof ProbeResult.Nothing nothing
                 ? nothing.replies().stream()
@@ -58,6 +58,8 @@ public record ClientEvidence(
         return failures.stream()
                 .filter(ClientEvidence::lacksLeader)
                 .findFirst()
+                .or(() ->
+                        failures.stream().filter(ClientEvidence::isOfHandshake).findFirst())
                 .or(() -> failures.stream().findFirst());
     }
 
@@ -72,6 +74,10 @@ public record ClientEvidence(
 
     /** The {@link #silence}, if it is due to a TLS handshake. */
     public Optional<Failure> failedHandshake() {
-        return silence.filter(failure -> failure.refusal() == Refusal.TLS_FAILED);
+        return silence.filter(ClientEvidence::isOfHandshake);
+    }
+
+    private static boolean isOfHandshake(Failure failure) {
+        return failure.refusal() == Refusal.TLS_FAILED;
     }
 }

@@ -37,11 +37,11 @@ class ClusterHistoriesIT {
                 "history-", seed -> History.of(seed).scenario(), Integer.getInteger("together", together), sites);
     }
 
-    /** Of the fixed seeds, one runs on processes and one on hosts. */
+    /** Of the fixed seeds, two run on processes and one on hosts. */
     @TestFactory
     Stream<DynamicTest> manySeeds() {
-        Map<Boolean, List<Long>> seeds =
-                SeedList.drawn(getClass(), 1, 1, 3).stream().collect(Collectors.partitioningBy(seed -> seed % 3 == 0));
+        Map<Boolean, List<Long>> seeds = SeedList.drawn(getClass(), 1, 1, 3, 890012).stream()
+                .collect(Collectors.partitioningBy(seed -> seed % 3 == 0));
         Duration limit = Duration.ofMinutes(40);
         return Stream.concat(
                 onProcesses.tests(seeds.get(false), HistoryTrial::run, limit),
