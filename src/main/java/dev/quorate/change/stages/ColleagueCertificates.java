@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The members whose certificates a colleague has issued, for a machine that issues those of other members. While such a certificate matches
@@ -32,9 +33,10 @@ record ColleagueCertificates(Map<String, StepState> states) {
     static ColleagueCertificates of(OperationContext cluster, PkiStore pki) {
         Map<String, StepState> states = new HashMap<>();
         if (canStay(cluster, pki)) {
+            ClusterSpec applied = cluster.cluster().lastComplete().orElseThrow();
             for (NodeLayout member : OperationContext.current(cluster.all())) {
                 if (member.joined()
-                        && !isIssuedHere(member, pki)
+                        && !isIssuedHere(member, applied, pki)
                         && member.move().isEmpty()) {
                     boolean reached =
                             cluster.reached().stream().map(NodeLayout::name).anyMatch(member.name()::equals);
@@ -65,22 +67,30 @@ record ColleagueCertificates(Map<String, StepState> states) {
                 && request.special().member().isEmpty();
     }
 
-    /** Not if a copy on this machine lacks a name or an address, as after a colleague has moved the member. */
-    private static boolean isIssuedHere(NodeLayout member, PkiStore pki) {
-        boolean found = false;
-        for (ClusterAuthority authority : ClusterAuthority.of(member.spec())) {
-            for (CertificateRequest request : authority.requests()) {
-                Optional<IssuedCertificate> own = request.special()
-                        .member()
-                        .filter(member.name()::equals)
-                        .flatMap(_ -> authority.store(pki).find(request.name()));
-                if (own.isPresent() && !own.get().certificate().names().containsAll(request.names())) {
-                    return false;
-                }
-                found |= own.isPresent();
-            }
+    /**
+     * Not if the copy on this machine has neither the {@code applied} names and addresses nor the wanted ones, as after a colleague has moved
+     * the member. A copy that lacks only what the present change adds is still to be issued again here.
+     */
+    private static boolean isIssuedHere(NodeLayout member, ClusterSpec applied, PkiStore pki) {
+        return Stream.of(applied, member.spec())
+                .map(spec -> copies(member.name(), spec, pki))
+                .anyMatch(copies -> !copies.isEmpty() && copies.stream().allMatch(Copy::hasAllNames));
+    }
+
+    /** A certificate on this machine, and what a cluster file asks of it. */
+    private record Copy(IssuedCertificate issued, CertificateRequest request) {
+        boolean hasAllNames() {
+            return issued.certificate().names().containsAll(request.names());
         }
-        return found;
+    }
+
+    private static List<Copy> copies(String member, ClusterSpec spec, PkiStore pki) {
+        return ClusterAuthority.of(spec).stream()
+                .flatMap(authority -> authority.requests().stream()
+                        .filter(request -> request.special().member().equals(Optional.of(member)))
+                        .flatMap(request ->
+                                authority.store(pki).find(request.name()).map(own -> new Copy(own, request)).stream()))
+                .toList();
     }
 
     private static StepState inspect(NodeLayout member, OperationContext cluster, PkiStore pki) {

@@ -13,6 +13,7 @@ import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreImports;
@@ -100,6 +101,24 @@ class CertificateStepsTest {
                 .isFalse();
         assertThat(stages(context()).distributeCertificates().steps().getLast().inspect())
                 .isInstanceOf(StepState.Done.class);
+    }
+
+    @Test
+    void aCertificateOfThisMachineGetsTheNewAddressOfAnotherMember() throws InterruptedException {
+        cluster = cluster.with(text -> text.with("certificates", "mode", "shared-names"));
+        cluster.recordApplied();
+        store.issue(
+                store.authority(PkiStore.NO_PASSPHRASE),
+                ClusterAuthority.ofClients(cluster.spec()).requests());
+        cluster = cluster.reread().with(text -> text.withAddress("etcd1", "10.0.0.9"));
+
+        rebuildFirst();
+
+        assertThat(store.find("etcd2").orElseThrow().certificate().covers("10.0.0.9"))
+                .isTrue();
+        assertThat(stages(context()).updateCertificates().steps())
+                .extracting(Step::target)
+                .contains("etcd2");
     }
 
     private void rebuildFirst() throws InterruptedException {
