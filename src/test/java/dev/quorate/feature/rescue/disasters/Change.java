@@ -25,11 +25,6 @@ record Change(Operation operation, int steps, Stop stop, Event event, boolean ab
     /** From this seed on, a colleague takes over. */
     static final long FIRST_TAKEOVER = 1_000_000;
 
-    /** The first step of a restore writes only to this machine, so a colleague would find nothing to take over. */
-    Change {
-        steps = operation == Operation.RESTORE && event.isTakeover() ? Math.max(steps, 2) : steps;
-    }
-
     enum Operation {
         SETTINGS(2, true),
         UPGRADE(8, true),
@@ -113,13 +108,25 @@ record Change(Operation operation, int steps, Stop stop, Event event, boolean ab
         String version =
                 operation == Operation.UPGRADE ? EtcdBinaries.V3_5 : versions.get(random.nextInt(versions.size()));
         return new Scenario(
-                version, members, layout, Login.NONE, operation == Operation.RESTORE, List.of(), Optional.of(change));
+                version,
+                members,
+                layout,
+                Login.NONE,
+                operation == Operation.RESTORE,
+                List.of(),
+                Optional.of(event.isTakeover() ? change.forTakeover() : change));
     }
 
     /** The same with {@code other}, stopped where and how that can be. */
     Change as(Operation other) {
         Stop possible = paused() && !other.pauses ? Stop.INTERRUPTED : stop;
         return new Change(other, 1 + (steps - 1) % other.steps, possible, event, abandoned, detail);
+    }
+
+    /** For a change that somebody else ends. The first step of a restore writes only to this machine, so nobody else can see it. */
+    Change forTakeover() {
+        int visible = operation == Operation.RESTORE ? Math.max(steps, 2) : steps;
+        return new Change(operation, visible, stop, event, abandoned, detail);
     }
 
     boolean paused() {

@@ -83,7 +83,8 @@ record History(Scenario scenario, List<Episode> episodes) {
                 .as(operation);
         Person begins = operation == Operation.ROTATION ? Person.BUILDER : drawn;
         boolean stays = operation == Operation.ROTATION || event == Event.UNAPPLIED_EDIT;
-        return new Episode(change, begins, stays ? begins : pick(List.of(Person.values()), random));
+        Person ends = stays ? begins : pick(List.of(Person.values()), random);
+        return new Episode(ends == begins ? change : change.forTakeover(), begins, ends);
     }
 
     private static <T> List<T> shuffled(List<T> all, Random random) {
