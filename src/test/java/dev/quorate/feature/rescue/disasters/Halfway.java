@@ -42,6 +42,8 @@ final class Halfway {
     /** Whether a question has said that clients will be refused. */
     private boolean asked;
 
+    private boolean handedOver;
+
     Halfway(Lab lab, Change change) throws IOException {
         this.lab = lab;
         this.change = change;
@@ -108,6 +110,11 @@ final class Halfway {
             heed(lab.type(unattended(otherChange())));
         }
         return faults();
+    }
+
+    /** From now on, somebody else than the one who began it is at the console. */
+    void handOver() {
+        handedOver = true;
     }
 
     private String moving() {
@@ -281,16 +288,20 @@ final class Halfway {
         return lines;
     }
 
-    /** The command that continues a recovery is in the advice. */
+    /** The command that continues a recovery is in the advice. Somebody else is told to repeat it with their own copy of the snapshot. */
     private String continuing(Unfinished operation) throws IOException, InterruptedException {
         if (change.operation() != Operation.RESTORE) {
             return operation.toContinue();
         }
-        return Report.of(lab.type(operation.toContinue() + " -w json").output()).advice().stream()
+        Optional<String> advised = Report.of(
+                        lab.type(operation.toContinue() + " -w json").output())
+                .advice()
+                .stream()
                 .filter(step -> step.action() == Action.CONTINUE_RECOVERY)
-                .findFirst()
-                .orElseThrow(() -> Rules.broken(7, "recover does not say how to continue the recovery"))
-                .command();
+                .map(Report.Step::command)
+                .findFirst();
+        Rules.require(7, advised.isPresent() || handedOver, "recover does not say how to continue the recovery");
+        return advised.isPresent() ? advised.get() : command();
     }
 
     /** {@code cluster abort} undoes nothing, so the operator then applies the former file. */

@@ -54,6 +54,7 @@ record HistoryTrial(Lab lab, Team team, Clients clients) {
             boolean unfinished = halfway.begin();
             if (episode.ends() != episode.begins()) {
                 team.handOver(episode.ends());
+                halfway.handOver();
             }
             incident.happen(halfway.event());
             var rules = new Rules(now, incident, clients);
