@@ -137,6 +137,19 @@ class UnusualHostScriptsTest {
     }
 
     @Test
+    void listsTheClientsOfAMemberWhoseDataIsYetToBeMoved() throws Exception {
+        install("etcd_writing", "true");
+        install("processes_named", "echo 7; echo 70");
+        install("sockets_beside", """
+            echo '0 0 10.0.0.1:2379 10.0.0.7:40000 users:(("etcd",pid=7,fd=9))'
+            echo '0 0 10.0.0.2:2379 10.0.0.8:40000 users:(("etcd",pid=70,fd=9))'
+            """);
+
+        assertThat(run("list-clients", 7, "/new", 2379)).containsExactly("client 10.0.0.7 40000 ");
+        assertThat(run("list-clients", 0, "/new", 2379)).isEmpty();
+    }
+
+    @Test
     void tellsAForbiddenProgramFromOneThatCannotBeTried() throws Exception {
         Object[] query = {"daemon", false, 0, "", "", "program", "/bin/true"};
 

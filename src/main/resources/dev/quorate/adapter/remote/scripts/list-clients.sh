@@ -3,7 +3,8 @@
 # The program is known only if it runs on this host. The exit status is 3 if etcd's process is not found, and 4 if ss fails.
 export LC_ALL=C
 etcd=$(etcd_writing "$2" "$1")
-[ -n "$etcd" ] || exit 3
+# A member whose data is about to be moved still writes to its former directory.
+[ -n "$etcd" ] || etcd=$(processes_named etcd | grep -xF "$1") || exit 3
 sockets=$(sockets_beside "$etcd") || exit 4
 
 # is_tunnel PID PROGRAM: whether it is a relay of Quorate, or the sshd of the connection that runs this script.
