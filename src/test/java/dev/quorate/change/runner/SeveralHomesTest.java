@@ -815,6 +815,18 @@ class SeveralHomesTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void clusterUpWithAnotherFileEndsAPausedChangeOfSettings(boolean changes) throws Exception {
+        pause(UnfinishedOperation.of(UnfinishedOperation.Kind.SETTINGS, "cluster up", "prod"), ChangeOrder.Kind.UP);
+
+        up(FlagCommand.line().assumingYes(), changes);
+
+        assertThat(UnfinishedOperations.of(alice.directory)).isEmpty();
+        assertThat(runner().access().withRecords(bob.cluster(), ChangeRecords::open))
+                .isEmpty();
+    }
+
     @Test
     void aCommandThatIsRefusedDoesNotPromiseToEndAPausedChange() throws Exception {
         pause(
