@@ -94,6 +94,19 @@ class ProcessFaultsTest {
         assertThat(problems()).isEmpty();
     }
 
+    @Test
+    void aProcessThatHasJustExitedDoesNotSeemToRunWithTheDefaults() throws Exception {
+        start("exec 3<&0; ./etcd -c 'read line' <&3 & echo; exec sleep 60");
+        Waits.await("the parent does not wait for its child")
+                .until(() -> process.info().command().orElse("").endsWith("sleep"));
+        ProcessHandle child = process.children().findFirst().orElseThrow();
+        Path stat = Path.of("/proc", Long.toString(child.pid()), "stat");
+        process.getOutputStream().close();
+        Waits.await("the child has exited").until(() -> Files.readString(stat).contains(") Z "));
+
+        assertThat(lines()).isEmpty();
+    }
+
     private void start(String script) throws IOException, InterruptedException {
         Path etcd = directory.resolve("etcd");
         assertThat(new ProcessBuilder("cp", "/bin/sh", etcd.toString()).start().waitFor())
@@ -109,8 +122,11 @@ class ProcessFaultsTest {
     }
 
     private List<HostFact> problems() throws InterruptedException {
+        return ProcessFaults.in(lines());
+    }
+
+    private List<String> lines() throws InterruptedException {
         Host host = new LocalHost("here", new Supervisor(Map.of(), Sleeper.real()));
-        return ProcessFaults.in(
-                host.run(SettingsProbe.PROCESS.reads(process.pid())).orThrow().lines());
+        return host.run(SettingsProbe.PROCESS.reads(process.pid())).orThrow().lines();
     }
 }

@@ -12,7 +12,13 @@ if [ $# -gt 1 ]; then
     if [ "$changed" -gt $((now - ${age#* } + 1)) ] && [ "$changed" -le "$now" ]; then echo changed; else echo unchanged; fi
     exec head -c 1000000 -- "$file"
 fi
-variables=$(tr '\n\0' ' \n' <"/proc/$etcd/environ") || exit
+# A process that exits loses its arguments and variables together. Without them, it would seem to run with the defaults.
+words() { tr '\n\0' ' \n' <"/proc/$etcd/$1"; }
+variables=$(words environ)
+status=$?
+arguments=$(words cmdline 2>/dev/null | sed 's/^/argument /')
+[ -n "$arguments" ] || exit 0
+[ "$status" = 0 ] || exit "$status"
 echo process
 scheduled=$(cpu_times "$etcd")
 # Only the log is written with blocking calls. A thread that merely logs a lot is switched in between.
@@ -84,7 +90,7 @@ for file in "$database" "$(named '\.wal$')"; do
     esac
 done
 {
-    tr '\n\0' ' \n' <"/proc/$etcd/cmdline" | sed '1d; s/^/argument /'
+    printf '%s\n' "$arguments" | sed 1d
     printf '%s\n' "$variables" | grep -E '^(ETCD_|GO|GRPC_|(HTTPS?|NO)_PROXY=|(https?|no)_proxy=)' |
         grep -v -E '^[^=]*(PASS|SECRET)' | sed 's/^/variable /'
 } | sed -E 's#^(variable [A-Za-z]*_(PROXY|proxy)=([a-z0-9]*://)?).*@#\1***@#'
