@@ -77,7 +77,11 @@ public final class FakeCluster extends FakePages {
 
     /** A voting member with one client URL, which does not answer until told to. */
     public FakeCluster member(long id, String name, String clientUrl) {
-        members.add(new Member(id, name, List.of("http://peer" + id + ":2380"), List.of(clientUrl), false));
+        return member(id, name, "http://peer" + id + ":2380", clientUrl);
+    }
+
+    public FakeCluster member(long id, String name, String peerUrl, String clientUrl) {
+        members.add(new Member(id, name, List.of(peerUrl), List.of(clientUrl), false));
         return this;
     }
 

@@ -48,6 +48,11 @@ public record Member(long id, String name, List<String> peerUrls, List<String> c
                                 other -> other.id != id && other.name.equals(name) && !other.peerUrls.equals(peerUrls));
     }
 
+    /** Whether {@code other} has its name and its client URLs, as if one process had announced itself under both IDs. */
+    public boolean isAnnouncedLike(Member other) {
+        return other.id != id && other.name.equals(name) && other.clientUrls.equals(clientUrls);
+    }
+
     public Member withName(String other) {
         return new Member(id, other, peerUrls, clientUrls, learner);
     }

@@ -58,6 +58,15 @@ public record JoiningMember(Node node) implements MemberIdentity {
         return Optional.of(node);
     }
 
+    /** The name that {@code initial-cluster} has for the peer URL of {@code entry}. */
+    public Optional<String> intendedName(Member entry) {
+        return node.settings().list(Setting.INITIAL_CLUSTER).stream()
+                .map(each -> each.split("=", 2))
+                .filter(parts -> parts.length == 2 && entry.peerUrls().contains(parts[1]))
+                .map(parts -> parts[0])
+                .findFirst();
+    }
+
     /** A member that has started at this one's address under another name. */
     public Optional<Member> otherAtItsAddress(List<Member> members) {
         return members.stream()

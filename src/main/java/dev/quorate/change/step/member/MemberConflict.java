@@ -60,6 +60,37 @@ record MemberConflict(String what, String remedy) {
     /** Steps find a member by its name, so they could remove another one, or count another one's vote. */
     static Optional<MemberConflict> unclearName(JoiningMember member, List<Member> members) {
         return members.stream()
+                .flatMap(entry -> overwritten(member, entry, members).stream())
+                .findFirst()
+                .or(() -> unusableName(member, members));
+    }
+
+    /**
+     * A member that starts with a copy of another's data announces its name under the ID of that member. This concerns {@code member}
+     * if it is the copy, or the original and the copy has its own entry too.
+     */
+    private static Optional<MemberConflict> overwritten(JoiningMember member, Member entry, List<Member> members) {
+        boolean twice = members.stream().anyMatch(other -> entry.isAnnouncedLike(other) && isAsIntended(member, other));
+        boolean concerned = twice
+                ? member.is(entry) || member.isWhere(entry)
+                : member.name().equals(entry.name()) && !member.isWhere(entry) && !entry.sharesName(members);
+        return member.intendedName(entry)
+                .filter(original -> concerned
+                        && members.stream().noneMatch(other -> other.name().equals(original)))
+                .map(original -> new MemberConflict(
+                        "the member list has %s under the name %s, which was probably started with a copy of its data"
+                                .formatted(original, entry.name()),
+                        ("stop etcd on %s and keep it stopped, then restart etcd on %s, so that it announces its own"
+                                        + " name again")
+                                .formatted(entry.name(), original)));
+    }
+
+    private static boolean isAsIntended(JoiningMember member, Member entry) {
+        return member.intendedName(entry).filter(entry.name()::equals).isPresent();
+    }
+
+    private static Optional<MemberConflict> unusableName(JoiningMember member, List<Member> members) {
+        return members.stream()
                 .filter(entry -> entry.joined() && (entry.sharesName(members) || !NodeSpec.isValidName(entry.name())))
                 .filter(entry -> member.is(entry) || member.isWhere(entry))
                 .findFirst()

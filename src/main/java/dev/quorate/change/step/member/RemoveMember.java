@@ -44,10 +44,9 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
         try (EtcdClient client = cluster.connect();
                 var probed = client.ask(() -> cluster.afterElection(client))) {
             List<Member> members = RunningCluster.members(client);
-            Optional<MemberConflict> unclear =
-                    leaving.managed().flatMap(node -> MemberConflict.unclearName(new JoiningMember(node), members));
+            Optional<StepState.Blocked> unclear = refusalOfName(members);
             if (unclear.isPresent()) {
-                return unclear.get().blocked();
+                return unclear.get();
             }
             Optional<Member> found = leaving.among(members);
             if (found.isEmpty()) {
@@ -85,13 +84,23 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
         return changes;
     }
 
+    private Optional<StepState.Blocked> refusalOfName(List<Member> members) {
+        return leaving.managed()
+                .flatMap(node -> MemberConflict.unclearName(new JoiningMember(node), members))
+                .map(MemberConflict::blocked);
+    }
+
+    /** A name in the member list changes whenever a member starts, so it may have changed since the inspection. */
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            cluster.changeMembers(
-                    client,
-                    members -> leaving.among(members)
-                            .ifPresent(member -> client.membership().remove(member.id())));
+            cluster.changeMembers(client, members -> {
+                Optional<StepState.Blocked> unclear = refusalOfName(members);
+                if (unclear.isPresent()) {
+                    throw unclear.get().failure();
+                }
+                leaving.among(members).ifPresent(member -> client.membership().remove(member.id()));
+            });
         }
     }
 }

@@ -15,6 +15,7 @@ import dev.quorate.cluster.node.RestartCause;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.RaftRole;
 import dev.quorate.testing.FakeCluster;
@@ -25,6 +26,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The steps that stop, remove and start a member refuse by themselves, whatever plan they are in. */
 class MemberGuardsTest {
@@ -196,6 +199,34 @@ class MemberGuardsTest {
                             StepState.Blocked.class,
                             blocked -> assertThat(blocked.reason()).contains("cannot find the member by its name"));
         }
+    }
+
+    /** etcd1 was started with a copy of the data of etcd3. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void doesNotRemoveTheMemberWhoseNameACopyHasOverwritten(boolean copyIsListed) throws Exception {
+        FakeCluster renamed = new FakeCluster("http://e2", "http://e3")
+                .member(2, "etcd2", "http://e2")
+                .member(3, "etcd1", "http://e1")
+                .answering("http://e2", 2, 2, 100)
+                .answering("http://e3", 3, 2, 100);
+        if (copyIsListed) {
+            renamed.member(4, "etcd1", "http://peer1:2380", "http://e1");
+        }
+        Node copy = node.with(node.settings()
+                .with(
+                        Setting.INITIAL_CLUSTER,
+                        "etcd1=http://peer1:2380,etcd2=http://peer2:2380,etcd3=http://peer3:2380"));
+        Step step = new RemoveMember(new JoiningMember(copy), LivingMembers.living(renamed));
+
+        assertThatThrownBy(step::apply).hasMessageContaining("etcd3");
+        assertThat(renamed.changes()).isEmpty();
+        assertThat(step.inspect())
+                .isInstanceOfSatisfying(
+                        StepState.Blocked.class,
+                        blocked -> assertThat(blocked.remedy())
+                                .contains("restart etcd on etcd3")
+                                .doesNotContain("member remove"));
     }
 
     @Test
