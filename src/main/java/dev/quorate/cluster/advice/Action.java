@@ -105,8 +105,7 @@ public enum Action {
             "for {members}: {1}, unless you have done so; etcd's settings are {0}on the host in the files that start it (for systemd, 'systemctl cat' shows them; run systemctl daemon-reload after a change)"),
     STOP_DAMAGED(
             "stop etcd on {members}, keep it from being restarted, and keep its files: etcd overwrites the pages from which keys can still be saved{0}"),
-    STOP_COPY(
-            "stop etcd on {members}, and keep it stopped. Then restart etcd on {0}, so that it announces its own name again; the cluster may be unavailable for a moment. If it keeps exiting, restart the leader too. Then run recover again"),
+    STOP_COPY("stop etcd on {members}, and keep it stopped. {0}Then run recover again"),
     REMOVE_FORCE_FLAG(
             "for {members}: remove force-new-cluster from {0} (if that is a unit, also run systemctl daemon-reload); then run recover again"),
     USE_OTHER_SYSTEM("{0}"),

@@ -162,12 +162,12 @@ record EndpointAnswers(
         return together.flatMap(ClientEvidence::silenceOf);
     }
 
-    /** The entry of the member list that has this name. */
+    /** The entry of the member list that has this name. An answer that a copy has given in its place is left out. */
     Optional<MemberState> member(String name) {
-        return state().stream()
-                .flatMap(state -> state.members().stream())
+        return state().flatMap(state -> state.members().stream()
                 .filter(member -> member.member().joined() && member.name().equals(name))
-                .findFirst();
+                .findFirst()
+                .map(member -> state.isOverwritten(member) ? member.withoutAnswerAtClientUrls() : member));
     }
 
     /** Whether this member may be serving others, although it does not answer this machine. */

@@ -21,23 +21,20 @@ record MemberAliases(Optional<ClusterSpec> cluster) {
                 : result;
     }
 
-    /** Whether {@code entry} has a name that is shared, empty, or impossible in a cluster file. */
+    /**
+     * Whether {@code entry} has a name that is shared, empty, or impossible in a cluster file, and that it has announced itself. A member
+     * that starts with a copy of another's data announces its own name and client URLs under that member's ID.
+     */
     static boolean isNeeded(Member entry, List<Member> listed) {
-        return entry.joined()
-                && (entry.sharesName(listed) || !NodeSpec.isValidName(entry.name()))
-                && !isOverwritten(entry, listed);
+        return isUnclear(entry, listed) && listed.stream().noneMatch(entry::isAnnouncedLike);
     }
 
-    /** A member that starts with a copy of another's data announces its own name and client URLs under that member's ID. */
-    private static boolean isOverwritten(Member entry, List<Member> listed) {
-        return listed.stream()
-                .anyMatch(other -> other.id() != entry.id()
-                        && other.name().equals(entry.name())
-                        && other.clientUrls().equals(entry.clientUrls()));
+    private static boolean isUnclear(Member entry, List<Member> listed) {
+        return entry.joined() && (entry.sharesName(listed) || !NodeSpec.isValidName(entry.name()));
     }
 
     private String of(Member entry, List<Member> listed) {
-        if (!isNeeded(entry, listed)) {
+        if (!isUnclear(entry, listed)) {
             return "";
         }
         return cluster.stream()
@@ -46,7 +43,7 @@ record MemberAliases(Optional<ClusterSpec> cluster) {
                 .map(NodeSpec::name)
                 .findFirst()
                 .or(() -> onItsHost(entry))
-                .orElse(entry.sharesName(listed) ? entry.hexId() : "");
+                .orElse(entry.sharesName(listed) && isNeeded(entry, listed) ? entry.hexId() : "");
     }
 
     /** The member list can have an address where the settings have a DNS name. */

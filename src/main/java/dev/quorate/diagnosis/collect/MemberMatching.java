@@ -21,7 +21,8 @@ record MemberMatching(EndpointAnswers endpoints, List<NodeLayout> layouts) {
     MemberEvidence member(String name, HostReply<HostEvidence> host, Optional<HostReply<MemberFindings>> findings) {
         Optional<MemberState> state = endpoints.member(name);
         Optional<MemberFindings> found = findings.flatMap(HostReply::value);
-        boolean renamed = notInFile().anyMatch(entry -> isOf(entry, found.flatMap(MemberFindings::data)));
+        boolean renamed = Stream.concat(notInFile(), atAddressOf(name))
+                .anyMatch(entry -> isOf(entry, found.flatMap(MemberFindings::data)));
         return new MemberEvidence(
                 name,
                 state,
@@ -45,10 +46,23 @@ record MemberMatching(EndpointAnswers endpoints, List<NodeLayout> layouts) {
     }
 
     private Stream<MemberState> notInFile() {
-        return endpoints.state().stream()
-                .flatMap(state -> state.members().stream())
-                .filter(entry -> layouts.stream()
-                        .noneMatch(layout -> layout.member().name().equals(entry.name())));
+        return entries().filter(entry -> layoutOf(entry.name()).isEmpty());
+    }
+
+    private Stream<MemberState> atAddressOf(String name) {
+        return layoutOf(name).stream()
+                .map(layout -> new JoiningMember(layout.node()))
+                .flatMap(member -> entries().filter(entry -> member.isWhere(entry.member())));
+    }
+
+    private Stream<MemberState> entries() {
+        return endpoints.state().stream().flatMap(state -> state.members().stream());
+    }
+
+    private Optional<NodeLayout> layoutOf(String name) {
+        return layouts.stream()
+                .filter(layout -> layout.member().name().equals(name))
+                .findFirst();
     }
 
     private boolean isOf(MemberState entry, Optional<DataDirectory> data) {

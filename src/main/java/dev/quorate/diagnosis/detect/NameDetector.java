@@ -24,7 +24,8 @@ final class NameDetector {
         evidence.state().ifPresent(state -> {
             for (MemberState member : state.members()) {
                 if (member.alias().isEmpty()
-                        || member.alias().equals(member.member().name())) {
+                        || member.alias().equals(member.member().name())
+                        || state.isOverwritten(member)) {
                     continue;
                 }
                 causes.add(Cause.fact(Cause.Kind.SETTING, member.name(), described(member.member(), state.listed())));

@@ -85,7 +85,8 @@ public enum ProblemKind {
     CORRUPT(DATA, ClusterCondition.CORRUPT),
     OLDER_DATA(DATA, ClusterCondition.OLDER_DATA, precedes(CORRUPT)),
     SERVES_DAMAGED(DATA, ClusterCondition.CORRUPT, precedes(OLDER_DATA)),
-    DISPLACED_BY_COPY(DATA, ClusterCondition.DEGRADED, precedes(OLDER_DATA)),
+    COPY_RUNS(DATA, ClusterCondition.DAMAGED_MEMBER, precedes(OLDER_DATA)),
+    DISPLACED_BY_COPY(DATA, ClusterCondition.DEGRADED, precedes(COPY_RUNS)),
     RENAMED_BY_COPY(DATA, ClusterCondition.DEGRADED, precedes(DISPLACED_BY_COPY)),
 
     FOREIGN_ENDPOINTS(ACCESS, ClusterCondition.SPLIT),

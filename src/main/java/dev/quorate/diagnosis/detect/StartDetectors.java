@@ -16,10 +16,6 @@ import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.kernel.finding.Finding;
-import dev.quorate.model.nodeconfig.Setting;
-import dev.quorate.model.nodeconfig.SettingEntry;
-import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.health.MemberState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,73 +47,6 @@ final class StartDetectors {
                 best.present() && best.healthy() - blocked < best.needed(),
                 ProblemKind.CANNOT_START,
                 repairs -> RepairOptions.of(repairs.members().startStopped()));
-    }
-
-    /**
-     * A member that was started with a copy of another's data has given its own name to that member, which then seems to have been
-     * removed. Every repair finds members by their names, so none is safe until the name is right again.
-     */
-    static Optional<Problem> renamedByCopy(ClusterEvidence evidence, ClusterState state) {
-        for (MemberEvidence owner : evidence.members(MemberCondition.NOT_LISTED::equals)) {
-            Optional<String> copy = state.members().stream()
-                    .filter(listed -> owner.data()
-                            .filter(data -> data.memberId() == listed.member().id())
-                            .isPresent())
-                    .map(MemberState::name)
-                    .filter(name -> !name.equals(owner.name())
-                            && evidence.members().stream()
-                                    .anyMatch(other -> other.name().equals(name)
-                                            && other.host().isPresent()))
-                    .findFirst();
-            Optional<SettingEntry> ownName = evidence.settings()
-                    .effective(owner.name(), Setting.NAME)
-                    .filter(name -> copy.equals(Optional.of(name.value())));
-            if (ownName.isPresent()) {
-                return Optional.of(misnamed(owner.name(), ownName.get()));
-            }
-            if (copy.isPresent()) {
-                String text =
-                        "the member list has the member ID of %1$s under the name %2$s, so %2$s was started with the data of %1$s"
-                                .formatted(owner.name(), copy.get());
-                return Optional.of(Problem.of(
-                        ProblemKind.RENAMED_BY_COPY,
-                        List.of(Cause.fact(Cause.Kind.COPIED_DATA, text)),
-                        Repair.of(Action.STOP_COPY, List.of(copy.get()), owner.name())));
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static Problem misnamed(String member, SettingEntry name) {
-        return Problem.of(
-                ProblemKind.RENAMED_BY_COPY,
-                List.of(Cause.fact(
-                        Cause.Kind.SETTING,
-                        member,
-                        "its name is %s, which is that of another member".formatted(name.text()))),
-                Repair.of(
-                        Action.CHANGE_SETTING,
-                        List.of(member),
-                        "set its name to %s again, and restart etcd".formatted(member)));
-    }
-
-    /** Two processes with one member ID make the original exit, so the copy cannot be rebuilt until it is stopped. */
-    static Optional<Problem> displacedByCopy(ClusterEvidence evidence) {
-        for (MemberEvidence copy : evidence.members()) {
-
-            Optional<MemberEvidence> owner = copy.originalAmong(evidence.members());
-            if (copy.hasProcess()
-                    && owner.isPresent()
-                    && (evidence.quorum() || evidence.votesAtBest().present())) {
-                return Optional.of(Problem.of(
-                        evidence.quorum() ? ProblemKind.DISPLACED_BY_COPY : ProblemKind.QUORUM_DISPLACED_BY_COPY,
-                        Repair.of(
-                                Action.STOP_COPY,
-                                List.of(copy.name()),
-                                owner.get().name())));
-            }
-        }
-        return Optional.empty();
     }
 
     /** Every other repair of such a member fails until these are done. */

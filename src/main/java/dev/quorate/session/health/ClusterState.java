@@ -253,6 +253,17 @@ public record ClusterState(
                 .toList();
     }
 
+    /**
+     * Whether {@code member} is listed with the name and the client URLs of another, which was started with a copy of its data. Only the
+     * aliases of a diagnosis show which of the two entries that is.
+     */
+    public boolean isOverwritten(MemberState member) {
+        Member entry = member.member();
+        return !member.name().equals(entry.name())
+                && members.stream()
+                        .anyMatch(other -> other.name().equals(entry.name()) && entry.isAnnouncedLike(other.member()));
+    }
+
     /** Whether the member list is known to be out of date. A member that it shows as unstarted may then be running. */
     public boolean hasStaleList() {
         return members.stream().anyMatch(MemberState::isMislisted);

@@ -45,6 +45,14 @@ public record MemberState(
         return new MemberState(member, endpoint, status, failure, latency, raft, name);
     }
 
+    /** For a member whose client URLs in the member list are those of another. */
+    public MemberState withoutAnswerAtClientUrls() {
+        if (endpoint.filter(at -> StatusReplies.advertises(member, at)).isEmpty()) {
+            return this;
+        }
+        return new MemberState(member, Optional.empty(), Optional.empty(), Optional.empty(), latency, raft, alias);
+    }
+
     /** Whether it answers and knows a leader. */
     public boolean healthy() {
         return status.filter(answer -> answer.leader() != 0).isPresent();

@@ -37,7 +37,7 @@ final class StatusReplies {
         return own.isEmpty() ? unasked(member) : silent(member, own.getFirst());
     }
 
-    private static boolean advertises(Member member, Endpoint endpoint) {
+    static boolean advertises(Member member, Endpoint endpoint) {
         return member.clientUrls().stream()
                 .anyMatch(url -> new Endpoint(url).authority().equals(endpoint.authority()));
     }

@@ -231,6 +231,21 @@ public final class BrokenCluster {
         return answering(member, new Identity(CLUSTER + 1, member, Set.of(7L), 7, revision));
     }
 
+    /** The last member has announced its name and client URL under the ID of the first. */
+    BrokenCluster withFirstNameOverwritten() {
+        MemberEvidence first = members.getFirst();
+        MemberState own = first.state().orElseThrow();
+        Member copy = members.getLast().state().orElseThrow().member();
+        var entry = new Member(own.member().id(), copy.name(), own.member().peerUrls(), copy.clientUrls(), false);
+        MemberState state = new MemberState(entry, own.endpoint(), own.status(), own.failure(), own.latency())
+                .withAlias(first.name());
+        members.set(
+                0,
+                new MemberEvidence(
+                        first.name(), Optional.of(state), true, first.host(), first.problem(), first.findings()));
+        return this;
+    }
+
     /** A voting member that was added, but has never started. The cluster file does not have it. */
     BrokenCluster unstarted() {
         var member = new Member(0xab, "", List.of("https://10.0.0.9:2380"), List.of(), false);

@@ -43,7 +43,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The parts of which {@link BrokenCluster} builds its members. */
-final class MemberFixtures {
+public final class MemberFixtures {
     static final long CLUSTER = 0xc1;
 
     static final ClusterSpec STATEFUL_SET = ClusterSpec.of("prod", List.of(NodeSpec.of("etcd1", "10.0.0.1")))
@@ -101,6 +101,14 @@ final class MemberFixtures {
                 new StoredCluster(Optional.empty(), index, 2, members, false, List.of(), Map.of(), List.of(), 0, 0);
         var database = new MemberDatabase(revision, Optional.empty(), 20_000, cluster);
         return Optional.of(new DataDirectory(log(member, CLUSTER, 2, index), Optional.of(database), Optional.empty()));
+    }
+
+    /** The files of the member with the ID 1. */
+    public static MemberFindings ofFirstMember(long clusterId) {
+        return findings(
+                Optional.of(new DataDirectory(log(clusterId, 2, 10), Optional.empty(), Optional.empty())),
+                "",
+                List.of());
     }
 
     static MemberLog log(long clusterId, long term, long index) {

@@ -213,6 +213,36 @@ class StartRulesTest {
     }
 
     @Test
+    void aRunningCopyIsStoppedFirstAndAnOriginalThatServesIsLeftAlone() {
+        var copy = SampleFacts.of(HostFact.Kind.COPIED_DATA, "/data has the data of etcd1", "");
+        Diagnosis diagnosis = new BrokenCluster()
+                .serving()
+                .serving()
+                .unanswering(blocked(MemberFixtures.data(2, 9, Optional.empty()), copy))
+                .diagnosis();
+
+        assertThat(diagnosis.advice())
+                .extracting(Advice::action)
+                .containsExactly(Action.STOP_COPY, Action.REBUILD_MEMBER);
+        assertThat(diagnosis.next()).doesNotContain("restart");
+    }
+
+    @Test
+    void aStoppedCopyIsNotRebuiltWhileTheOriginalHasItsName() {
+        var copy = SampleFacts.of(HostFact.Kind.COPIED_DATA, "/data has the data of etcd1", "");
+        Diagnosis diagnosis = new BrokenCluster()
+                .serving()
+                .serving()
+                .stopped(blocked(MemberFixtures.data(2, 9, Optional.empty()), copy))
+                .withFirstNameOverwritten()
+                .diagnosis();
+
+        assertThat(diagnosis.advice()).extracting(Advice::action).containsExactly(Action.STOP_COPY);
+        assertThat(diagnosis.next()).contains("restart etcd on etcd1");
+        assertThat(diagnosis.causes()).extracting(Cause::kind).containsOnly(Cause.Kind.COPIED_DATA);
+    }
+
+    @Test
     void aRunningCopyIsStoppedIfItHasCostTheQuorum() {
         var copy = SampleFacts.of(HostFact.Kind.COPIED_DATA, "/data has the data of etcd1", "");
         Optional<DataDirectory> data = MemberFixtures.data(2, 9, Optional.empty());

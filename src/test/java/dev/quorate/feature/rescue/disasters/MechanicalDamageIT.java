@@ -38,6 +38,7 @@ class MechanicalDamageIT {
     private static final List<String> FORMS = List.of("variables", "yaml", "environment", "flags");
     private static final int SAMPLE = 4;
     private static final int SAMPLE_SEED = 13;
+    private static final int SEED_WITH_SEPARATE_LOG = 734654;
 
     @TempDir
     private Path home;
@@ -62,6 +63,17 @@ class MechanicalDamageIT {
                 seed,
                 matrix -> matrix.stream()
                         .filter(damage -> chosen.matcher(damage.toString()).find())
+                        .toList());
+    }
+
+    /** The copy and the original race for one member ID, so each run can take another course. */
+    @Tag("long")
+    @Test
+    void aCopyOfAnotherMembersDataIsRepaired() throws IOException, InterruptedException {
+        run(
+                SEED_WITH_SEPARATE_LOG,
+                matrix -> matrix.stream()
+                        .filter(damage -> damage.way() == Damage.Way.SWAPPED && damage.destroysData())
                         .toList());
     }
 
