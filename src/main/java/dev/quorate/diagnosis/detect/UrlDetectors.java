@@ -15,7 +15,6 @@ import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.settings.ObservedSettings;
-import dev.quorate.diagnosis.settings.SettingComparison;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.SettingEntry;
@@ -63,7 +62,7 @@ final class UrlDetectors {
             }
         }
         for (MemberEvidence member : evidence.members(MemberCondition.SERVES::equals)) {
-            misplaced(evidence.settings(), member.state().orElseThrow().member().withName(member.name()))
+            misplaced(evidence, member.state().orElseThrow().member().withName(member.name()))
                     .ifPresent(text -> {
                         causes.add(Cause.fact(Cause.Kind.PEER_UNREACHABLE, member.name(), text));
                         remedies.put(member.name(), peerUrlRemedy(evidence, member.name()));
@@ -119,7 +118,7 @@ final class UrlDetectors {
     }
 
     /** A connection succeeds, but meets another member or another protocol. */
-    private static Optional<String> misplaced(SettingComparison settings, Member listed) {
+    private static Optional<String> misplaced(ClusterEvidence evidence, Member listed) {
         String url = String.join(",", listed.peerUrls());
         String otherScheme = url.startsWith("https:") ? url.replace("https:", "http:") : url.replace("http:", "https:");
         if (!url.matches("http[^,]+")
@@ -127,7 +126,8 @@ final class UrlDetectors {
                 || LoopbackRule.isLocal(new Endpoint(url))) {
             return Optional.empty();
         }
-        return settings.members().stream()
+        return evidence.settings().members().stream()
+                .filter(each -> evidence.running().contains(each.member()))
                 .flatMap(each -> each
                         .effective(Setting.LISTEN_PEER_URLS.flag())
                         .filter(entry -> each.member().equals(listed.name())

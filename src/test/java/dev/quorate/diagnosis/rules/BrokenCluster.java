@@ -233,12 +233,20 @@ public final class BrokenCluster {
 
     /** The last member has announced its name and client URL under the ID of the first. */
     BrokenCluster withFirstNameOverwritten() {
+        Member copy = members.getLast().state().orElseThrow().member();
+        return listingFirstAs(new Member(1, copy.name(), List.of(), copy.clientUrls(), false), "etcd1");
+    }
+
+    BrokenCluster withFirstPeerUrl(String url) {
+        Member own = members.getFirst().state().orElseThrow().member();
+        return listingFirstAs(new Member(1, own.name(), List.of(url), own.clientUrls(), false), "");
+    }
+
+    private BrokenCluster listingFirstAs(Member entry, String alias) {
         MemberEvidence first = members.getFirst();
         MemberState own = first.state().orElseThrow();
-        Member copy = members.getLast().state().orElseThrow().member();
-        var entry = new Member(own.member().id(), copy.name(), own.member().peerUrls(), copy.clientUrls(), false);
-        MemberState state = new MemberState(entry, own.endpoint(), own.status(), own.failure(), own.latency())
-                .withAlias(first.name());
+        MemberState state =
+                new MemberState(entry, own.endpoint(), own.status(), own.failure(), own.latency()).withAlias(alias);
         members.set(
                 0,
                 new MemberEvidence(

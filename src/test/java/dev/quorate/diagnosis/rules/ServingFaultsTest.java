@@ -144,6 +144,28 @@ class ServingFaultsTest {
     }
 
     @Test
+    void aMemberIsNotBlamedIfAnotherThatIsDownHasItsPeerUrlInItsFiles() {
+        var stopped = new BrokenCluster().serving().serving().stopped(2, 10).withFirstPeerUrl("http://10.0.0.1:2380");
+
+        assertThat(ofThird(stopped, "http://10.0.0.1:2380").causes())
+                .noneMatch(cause -> cause.member().equals("etcd1"));
+        assertThat(ofThird(cluster.withFirstPeerUrl("http://10.0.0.1:2380"), "http://10.0.0.1:2380")
+                        .next())
+                .contains("member update etcd1");
+    }
+
+    private static Diagnosis ofThird(BrokenCluster cluster, String peerUrl) {
+        var member = new ObservedSettings(
+                "etcd3",
+                new EtcdVersion(3, 5, 30),
+                List.of(SettingEntry.inEffect("listen-peer-urls", "flag", peerUrl)),
+                ObservedSettings.Coverage.OPTIONS,
+                "");
+        return DiagnosisRules.assess(cluster.evidence().with(new SettingComparison(List.of(member), Map.of())))
+                .diagnosis();
+    }
+
+    @Test
     void aMemberThatKeepsCrashingIsNotHealthyBetweenTwoCrashes() {
         cluster.runs = new RunEvidence(
                 RunReports.NONE,
