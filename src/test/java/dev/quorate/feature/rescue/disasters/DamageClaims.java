@@ -30,11 +30,16 @@ record DamageClaims(Damage damage, List<String> victims) {
         return report.facts().stream()
                 .filter(cause -> cause.kind() != Cause.Kind.TEMPORARY_STORAGE) // the disks of these hosts are in memory
                 .filter(cause -> !isAboutElections(cause))
-                .filter(cause ->
-                        cause.kind() != Cause.Kind.SETTING || !damage.resource().has(Use.SETTINGS))
+                .filter(cause -> !isAboutSettings(cause) || !damage.resource().has(Use.SETTINGS))
                 .filter(cause -> !SYMPTOMS.contains(cause.kind())
                         && !(present && (isTrue(cause) || cause.kind() == Cause.Kind.REPAIR_REFUSED)))
                 .toList();
+    }
+
+    /** A member without its settings announces etcd's default client URL, which has no TLS. */
+    private static boolean isAboutSettings(Cause cause) {
+        return cause.kind() == Cause.Kind.SETTING
+                || (cause.kind() == Cause.Kind.WARNING && cause.text().contains("client URL"));
     }
 
     /** The trials before this one have killed members, and so caused them. */
