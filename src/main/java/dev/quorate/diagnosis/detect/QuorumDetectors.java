@@ -90,10 +90,7 @@ final class QuorumDetectors {
     /** The members may serve others: a busy machine or a firewall looks the same from here. */
     static Optional<Problem> unanswered(ClusterEvidence evidence) {
         if (evidence.client().loginNeedsQuorum()
-                || evidence.members(MemberCondition.RUNS::equals).stream()
-                                        .filter(member -> member.originalAmong(evidence.members())
-                                                .isEmpty())
-                                        .count()
+                || evidence.names(MemberCondition.RUNS).size()
                                 - unconfigured(evidence).size()
                         < evidence.votesAtBest().needed()) {
             return Optional.empty();

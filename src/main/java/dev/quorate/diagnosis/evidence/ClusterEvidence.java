@@ -220,7 +220,8 @@ public record ClusterEvidence(
         if (writesHang() && member.data().filter(data -> !data.startable()).isPresent()) {
             return MemberCondition.DAMAGED;
         }
-        if (member.hasCopiedData() && quorum()) { // without a quorum, the copy may be the best data that is left
+        // Without a quorum and without its original, a copy may be the best data that is left.
+        if (member.hasCopiedData() && (quorum() || member.originalAmong(members).isPresent())) {
             return MemberCondition.DAMAGED;
         }
         MemberCondition found = member.condition(clusterId());
@@ -353,8 +354,7 @@ public record ClusterEvidence(
                 ? state().get().votes().voters()
                 : votersOnDisk();
         int able = (int) members(MemberCondition::canVote).stream()
-                .filter(member ->
-                        member.votes() && member.originalAmong(members).isEmpty())
+                .filter(MemberEvidence::votes)
                 .count();
         return new Quorum(voters, Math.min(voters, able));
     }

@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.cluster.advice.Action;
@@ -240,6 +241,22 @@ class StartRulesTest {
         assertThat(diagnosis.advice()).extracting(Advice::action).containsExactly(Action.STOP_COPY);
         assertThat(diagnosis.next()).contains("restart etcd on etcd1");
         assertThat(diagnosis.causes()).extracting(Cause::kind).containsOnly(Cause.Kind.COPIED_DATA);
+    }
+
+    @Test
+    void withoutAQuorumAStoppedCopyIsNotStartedBesideItsOriginal() {
+        var copy = SampleFacts.of(HostFact.Kind.COPIED_DATA, "/data has the data of etcd1", "");
+        Diagnosis diagnosis = new BrokenCluster()
+                .stoppedAt(10)
+                .stopped(MemberFixtures.findings(MemberFixtures.dataAt(2, 10, 10), "", List.of()))
+                .stopped(blocked(MemberFixtures.dataAt(1, 10, 10), copy))
+                .diagnosis();
+
+        assertThat(diagnosis.advice())
+                .extracting(Advice::action, Advice::members)
+                .containsExactly(
+                        tuple(Action.START_MEMBERS, List.of("etcd1", "etcd2")),
+                        tuple(Action.REBUILD_MEMBER, List.of("etcd3")));
     }
 
     @Test

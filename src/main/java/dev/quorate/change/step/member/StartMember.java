@@ -38,6 +38,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
 
     private final Node node;
     private final Optional<RunningCluster> cluster;
+    private final List<Node> members;
     private final List<Node> peers;
     private final StartPrecautions precautions;
     private boolean started;
@@ -50,28 +51,24 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
 
     /** @param cluster the cluster, whose data is compared with that of the member */
     public StartMember(Node node, RunningCluster cluster) {
-        this(node, cluster, List.of());
+        this(node, Optional.of(cluster), List.of());
     }
 
-    /** @param peers other members that can have started without their data; their files are compared too */
-    public StartMember(Node node, RunningCluster cluster, List<Node> peers) {
-        this(node, Optional.of(cluster), peers);
-    }
-
-    private StartMember(Node node, Optional<RunningCluster> cluster, List<Node> peers) {
+    private StartMember(Node node, Optional<RunningCluster> cluster, List<Node> members) {
         this.node = node;
-        this.peers = List.copyOf(peers);
+        this.members = List.copyOf(members);
+        // Those whose settings cannot be changed have no guard, and can have started without their data.
+        this.peers = members.stream()
+                .filter(peer -> !peer.runtime().owner().allows(OwnerTask.CONFIGURE)
+                        && !peer.name().equals(node.name()))
+                .toList();
         this.cluster = cluster;
         this.precautions = new StartPrecautions(node);
     }
 
-    /** For one of {@code members}. Those whose settings cannot be changed have no guard against a start without data. */
+    /** For one of {@code members}, whose files are compared with its own where that can matter. */
     public static StartMember among(List<Node> members, Node node, RunningCluster cluster) {
-        List<Node> peers = members.stream()
-                .filter(peer -> !peer.runtime().owner().allows(OwnerTask.CONFIGURE)
-                        && !peer.name().equals(node.name()))
-                .toList();
-        return new StartMember(node, cluster, peers);
+        return new StartMember(node, Optional.of(cluster), members);
     }
 
     /** For a member whose data the same plan has just restored, or that has none yet: it has no writes that the others lack. */
@@ -165,6 +162,9 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         var data = new StoppedData(node, cluster.get(), RunningCluster.PROBE_TIMEOUT, notCompared::add);
         Optional<StepState.Blocked> byLog = isAlone() ? Optional.empty() : data.refusalOfShortLog();
         Optional<StepState.Blocked> byData = data.refusal().or(() -> byLog);
+        if (byData.isEmpty()) {
+            byData = data.refusalOfCopy(members);
+        }
         return byData.isPresent() ? byData : OnDemandHost.unlessSpared(() -> data.refusalAmong(peers));
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.format.datadir.DataDirectory;
@@ -157,13 +158,39 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consume
 
     private Optional<StepState.Blocked> copied(DataDirectory data, ClusterState state) {
         return state.members().stream()
-                .filter(other ->
-                        other.member().id() == data.memberId() && other.healthy() && !node.isCalled(other.name()))
+                .filter(other -> other.member().id() == data.memberId() && other.healthy())
+                .map(other ->
+                        new JoiningMember(node).intendedName(other.member()).orElse(other.name()))
+                .filter(original -> !node.isCalled(original))
                 .findFirst()
-                .map(other -> new StepState.Blocked(
-                        "%s has the data and the member ID of %s, which is running"
-                                .formatted(node.name(), other.name()),
-                        "run 'recover member %s %s'".formatted(node.name(), cluster.name())));
+                .map(this::copyOf);
+    }
+
+    /**
+     * Refuses a copy of the data of one of {@code members}, which need not run. Two processes with one member ID would acknowledge
+     * writes for each other. Only data with the peer URL of another member is compared.
+     */
+    Optional<StepState.Blocked> refusalOfCopy(List<Node> members) throws InterruptedException {
+        Optional<DataDirectory> own = members.size() < 2 ? Optional.empty() : readable(node);
+        Optional<String> intended = own.flatMap(DataDirectory::ownEntry)
+                .flatMap(new JoiningMember(node)::intendedName)
+                .filter(name -> !name.equals(node.name()));
+        for (Node other : members) {
+            if (intended.equals(Optional.of(other.name()))
+                    && readable(other)
+                            .filter(DataDirectory::startable)
+                            .map(DataDirectory::memberId)
+                            .equals(own.map(DataDirectory::memberId))) {
+                return Optional.of(copyOf(other.name()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private StepState.Blocked copyOf(String original) {
+        return new StepState.Blocked(
+                "%s has the data and the member ID of %s".formatted(node.name(), original),
+                Hint.diagnose("run 'recover' to see how to rebuild the member"));
     }
 
     private StepState.Blocked ahead() {

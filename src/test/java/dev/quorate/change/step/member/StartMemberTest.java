@@ -16,9 +16,12 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.GuardTrial;
@@ -73,6 +76,64 @@ class StartMemberTest {
 
         assertThat(data.refusal()).isEmpty();
         assertThat(notes).singleElement().asString().contains("not checked", "did not report its state");
+    }
+
+    /** etcd3 has the data of etcd1, whose name it has overwritten. */
+    @Test
+    void doesNotStartACopyOfAMemberThatServes() throws Exception {
+        var cluster = new FakeCluster("http://e1", "http://e2", "http://e3")
+                .member(1, "etcd3", "http://e3")
+                .member(2, "etcd2", "http://e2")
+                .member(3, "etcd3", "http://e3")
+                .answering("http://e1", 1, 2, 100)
+                .answering("http://e2", 2, 2, 100);
+
+        assertThat(new StartMember(withDataOf(3, 1, 1), LivingMembers.living(cluster)).inspect())
+                .asString()
+                .contains("etcd3 has the data and the member ID of etcd1");
+    }
+
+    @Test
+    void doesNotStartACopyTogetherWithItsOriginal() throws Exception {
+        RunningCluster down = LivingMembers.living(new FakeCluster("http://e1", "http://e2", "http://e3"));
+        Node original = withDataOf(1, 1, 1);
+        Node copy = withDataOf(3, 1, 1);
+
+        assertThat(StartMember.among(List.of(original, copy), copy, down).inspect())
+                .asString()
+                .contains("etcd3 has the data and the member ID of etcd1");
+        assertThat(StartMember.among(List.of(original, copy), original, down).inspect())
+                .isInstanceOf(StepState.Needed.class);
+    }
+
+    @Test
+    void startsMembersThatHaveExchangedTheirAddresses() throws Exception {
+        RunningCluster down = LivingMembers.living(new FakeCluster("http://e1", "http://e2", "http://e3"));
+        Node third = withDataOf(3, 3, 1);
+
+        assertThat(StartMember.among(List.of(withDataOf(1, 1, 3), third), third, down)
+                        .inspect())
+                .isInstanceOf(StepState.Needed.class);
+    }
+
+    /** The stopped member {@code number}. Its data has the member ID {@code id}, at the peer URL of the member {@code place}. */
+    private static Node withDataOf(int number, long id, int place) {
+        var entry = new Member(id, "etcd" + number, List.of("http://peer" + place + ":2380"), List.of(), false);
+        var trial = new GuardTrial();
+        trial.withData(() -> Optional.of(TestData.of(FakeCluster.CLUSTER, 0, List.of(entry))));
+        Node node = trial.node();
+        NodeSettings settings = node.settings()
+                .with(
+                        Setting.INITIAL_CLUSTER,
+                        "etcd1=http://peer1:2380,etcd2=http://peer2:2380,etcd3=http://peer3:2380");
+        return TestNode.of(
+                entry.name(),
+                node.host(),
+                ServiceSpec.DEFAULT,
+                node.program(),
+                node.with(settings).configuration(),
+                Optional.empty(),
+                true);
     }
 
     @Test
