@@ -78,7 +78,7 @@ record MemberConflict(String what, String remedy) {
                 .filter(original -> concerned
                         && members.stream().noneMatch(other -> other.name().equals(original)))
                 .map(original -> new MemberConflict(
-                        "the member list has %s under the name %s, which was probably started with a copy of its data"
+                        "the member list has %1$s under the name %2$s, so %2$s was probably started with the data of %1$s"
                                 .formatted(original, entry.name()),
                         ("stop etcd on %s and keep it stopped, then restart etcd on %s, so that it announces its own"
                                         + " name again")
