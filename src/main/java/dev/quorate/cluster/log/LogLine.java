@@ -103,7 +103,7 @@ public record LogLine(Level level, String message, String error, Optional<Instan
                         || (level.equals("warn")
                                 && (!error.isEmpty() || REFUSAL.matcher(message).find())))
                 && !HARMLESS.matcher(error).find();
-        boolean fatal = level.equals("fatal") || level.equals("panic") || LogReason.isRefusedSetting(message);
+        boolean fatal = level.equals("fatal") || level.equals("panic") || LogReason.isAboutConfiguration(message);
         return new LogLine(level(fatal, failed), withClient(message, line), error, time(time));
     }
 

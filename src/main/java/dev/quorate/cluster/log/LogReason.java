@@ -16,6 +16,8 @@ public final class LogReason {
             Pattern.compile("^flag provided but not defined: |^invalid (boolean )?value \".*\" for (flag )?-"
                     + "|conflicting environment variable|error verifying flags|failed to verify flags");
 
+    private static final Pattern UNREADABLE_FILE = Pattern.compile("open .*: permission denied");
+
     /** What etcd says last, or what systemd says if it could not run etcd. */
     private static final Pattern FATAL = Pattern.compile(
             "\"level\":\"(fatal|panic)\"| [CF] \\| |: Failed at step |: Failed to load environment files|\\.service: .* Refusing\\.|"
@@ -144,7 +146,12 @@ public final class LogReason {
 
     /** Whether {@code reason}, a result of {@link #fatal}, says that etcd did not accept its configuration. */
     public static boolean isRefusedSetting(String reason) {
-        return REFUSED_SETTING.matcher(reason).find();
+        return isAboutConfiguration(reason) && !UNREADABLE_FILE.matcher(reason).find();
+    }
+
+    /** etcd uses the same words for a wrong setting and for a configuration file that it may not read. */
+    static boolean isAboutConfiguration(String message) {
+        return REFUSED_SETTING.matcher(message).find();
     }
 
     /** The last fatal line or panic, shortened to its message; else the last line with an error, else the last line. */

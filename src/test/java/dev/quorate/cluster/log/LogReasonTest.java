@@ -29,6 +29,16 @@ class LogReasonTest {
     }
 
     @Test
+    void aConfigurationFileThatCannotBeReadIsTheReasonButNoRefusedSetting() {
+        String line = "failed to verify flags: open /etc/etcd/etcd.conf.yml: permission denied";
+
+        assertThat(LogReason.fatal(List.of(START, line))).contains(line);
+        assertThat(LogLine.of(line).level())
+                .isEqualTo(LogLine.of("failed to verify flags: x").level());
+        assertThat(LogReason.isRefusedSetting(line)).isFalse();
+    }
+
+    @Test
     void quotesThePathOnce() {
         String line = "{\"level\":\"panic\",\"msg\":\"failed to open database\",\"path\":\"/data/db\",\"error\":\"";
         String noLocks = LogReason.of(List.of(line + "no locks available\"}"));
