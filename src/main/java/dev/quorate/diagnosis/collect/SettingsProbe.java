@@ -134,7 +134,8 @@ public final class SettingsProbe {
         return member.with(written.missingFrom(member.entries())).with(unwritten);
     }
 
-    private static Optional<ObservedSettings> ofProcess(Node node, long pid) throws InterruptedException {
+    /** Empty if the process has exited, which a crashing one can do between two reads. */
+    static Optional<ObservedSettings> ofProcess(Node node, long pid) throws InterruptedException {
         List<String> lines =
                 node.run(PROCESS.reads(pid).unremembered()).orThrow().lines();
         if (lines.isEmpty()) {
@@ -147,6 +148,9 @@ public final class SettingsProbe {
         if (process.configurationFile().isPresent()) {
             String file = process.configurationFile().get();
             String answer = node.run(PROCESS.reads(pid, file)).orThrow().text();
+            if (answer.isEmpty()) {
+                return Optional.empty();
+            }
             complete = answer.startsWith("unchanged\n");
             for (SettingEntry entry : process.entriesOfFile(answer.substring(answer.indexOf('\n') + 1))) {
                 entries.add(complete ? entry : entry.with(SettingEntry.Status.UNCONFIRMED, ""));

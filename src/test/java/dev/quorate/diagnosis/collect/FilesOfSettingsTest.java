@@ -40,6 +40,15 @@ class FilesOfSettingsTest {
         assertThat(comparedWith("changed", "BBBB")).isEmpty();
     }
 
+    @Test
+    void aProcessThatExitsBeforeItsFileIsReadHasNoSettings() throws Exception {
+        FakeHost host = new FakeHost("etcd1")
+                .answering(SettingsProbe.PROCESS.reads(7).line(), "process\nargument --config-file=/etcd.yml\n")
+                .answering(SettingsProbe.PROCESS.reads(7, "/etcd.yml").line(), "");
+
+        assertThat(SettingsProbe.ofProcess(TestNode.on(host, DATA), 7)).isEmpty();
+    }
+
     private static List<Finding> comparedWith(String state, String key) throws InterruptedException {
         return new SettingComparison(
                         List.of(member("etcd1", "unchanged", "AAAA"), member("etcd2", state, key)), Map.of())
