@@ -22,6 +22,8 @@ record DamageClaims(Damage damage, List<String> victims) {
             Cause.Kind.PROCESS_EXIT,
             Cause.Kind.START_UNCHECKED,
             Cause.Kind.SLOW_DISK,
+            Cause.Kind.SLOW_REQUEST,
+            Cause.Kind.ACTIVITY,
             Cause.Kind.FOUND_EARLIER,
             Cause.Kind.REPAIR_FAILED);
 
