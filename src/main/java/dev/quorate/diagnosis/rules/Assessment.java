@@ -88,18 +88,20 @@ public record Assessment(
     /**
      * Whether a second look is worth its time. A repair that would change nothing suggests that the fault has ended, and a member that
      * fails at every start may have been seen in the moment in which it has a process. A leader whose log ends before its database
-     * completes writes again once the log has caught up, and its recovery is then refused.
+     * completes writes again once the log has caught up, and its recovery is then refused. A member that was still starting may
+     * have completed an election by now.
      */
     public boolean mayBeOutdated() {
         boolean needless = (evidence.records().dryRuns().containsValue(DryRunResult.NO_CHANGE) || evidence.writesHang())
                 && diagnosis.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.REPAIR_REFUSED);
         boolean incomplete = diagnosis.unchecked().stream()
                 .anyMatch(each -> each.subject() == Observation.Subject.BLOCKERS && each.preventsHealthy());
+        List<MemberEvidence> silent = evidence.members(MemberCondition.RUNS::equals);
         return needless
                 || incomplete
+                || (condition() == ClusterCondition.LEADERLESS && !silent.isEmpty())
                 || (condition() == ClusterCondition.UNANSWERED
-                        && evidence.members(MemberCondition.RUNS::equals).stream()
-                                .anyMatch(MemberEvidence::keepsFailing));
+                        && silent.stream().anyMatch(MemberEvidence::keepsFailing));
     }
 
     /** What "healthy" covers: the checks that have passed. */

@@ -15,6 +15,7 @@ import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.MemberInstallation;
 import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.feature.rescue.recover.AssessmentView;
 import dev.quorate.kernel.command.DryRunResult;
@@ -197,6 +198,23 @@ class QuotedLogsTest {
                 .isTrue();
         assertThat(new BrokenCluster().unanswering().assessment().mayBeOutdated())
                 .isFalse();
+    }
+
+    @Test
+    void looksAgainIfTheMissingVoteMayBeThatOfAMemberThatIsStarting() {
+        Assessment starting =
+                new BrokenCluster().damaged().leaderless(2, 10).unanswering().assessment();
+        Assessment apart = new BrokenCluster()
+                .damaged()
+                .leaderless(2, 10)
+                .leaderless(2, 10)
+                .assessment();
+
+        assertThat(List.of(starting, apart))
+                .extracting(Assessment::condition)
+                .containsOnly(ClusterCondition.LEADERLESS);
+        assertThat(starting.mayBeOutdated()).isTrue();
+        assertThat(apart.mayBeOutdated()).isFalse();
     }
 
     @Test
