@@ -65,8 +65,8 @@ record DisarmSpaceAlarm(RunningCluster cluster, Map<Endpoint, Long> quotas, Bool
                                 space.member(),
                                 MemberSpace.sizeText(space.size()),
                                 MemberSpace.sizeText(space.quota().orElse(0L))),
-                "delete some keys (etcd still allows deletes; 'space' shows the largest prefixes), then run"
-                        + " 'space recover'; or increase quota-backend-bytes on every member and restart the members");
+                "delete some keys (etcd still allows deletes; 'space' shows the largest prefixes), or"
+                        + " increase quota-backend-bytes on every member and restart the members");
     }
 
     private static String names(ClusterState state, List<Alarm> raised) {

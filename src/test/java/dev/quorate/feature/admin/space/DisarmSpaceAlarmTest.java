@@ -34,6 +34,14 @@ class DisarmSpaceAlarmTest {
         assertThat(step(32_000, true).inspect()).isEqualTo(StepState.needed("raised by a"));
     }
 
+    @Test
+    void leavesItToThePlanToSayHowToContinue() throws Exception {
+        assertThat(step(16_000, true).inspect())
+                .isInstanceOfSatisfying(
+                        StepState.Blocked.class,
+                        blocked -> assertThat(blocked.remedy()).doesNotContain("space recover"));
+    }
+
     private DisarmSpaceAlarm step(long quota, boolean roomMade) {
         EtcdSettings settings = new EtcdSettings(
                 List.of(new Endpoint(A)),

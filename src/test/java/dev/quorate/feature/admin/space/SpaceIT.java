@@ -101,7 +101,7 @@ class SpaceIT {
             assertThat(program(etcd).run("defrag", "--cluster", "--dry-run").error())
                     .singleElement()
                     .asString()
-                    .matches("http://127\\.0\\.0\\.1:\\d+ would be defragmented: \\d\\.\\d MB, of which .+ is free");
+                    .matches("http://127\\.0\\.0\\.1:\\d+ would be defragmented: [\\d.]+ MB, of which .+ is free");
             program(etcd).succeeds("defrag", "--cluster");
 
             Result disarmed = program(etcd).run("alarm", "disarm");
@@ -215,9 +215,12 @@ class SpaceIT {
         fill(etcd, number -> "/k", 400_000);
     }
 
-    /** With small values: large ones leave so many free pages that the database can be full when keys take half of it. */
+    /**
+     * With keys that take about 60% of the quota, and with their old values. Keys alone could exceed the quota, because etcd compares
+     * it with the size at its last commit. The values are small, as large ones leave many free pages.
+     */
     private void fillWithKeys(EtcdCluster etcd) {
-        fill(etcd, number -> "/k" + number, 20_000);
+        fill(etcd, number -> "/k" + number % 110, 20_000);
     }
 
     private void fill(EtcdCluster etcd, IntFunction<String> key, int size) {
