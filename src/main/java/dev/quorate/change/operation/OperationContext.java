@@ -195,7 +195,15 @@ public record OperationContext(
                 settings.withEndpoints(List.copyOf(endpoints)),
                 tools.polling(),
                 member -> LearnedRecord.excludes(cluster, nodes(reached), member),
+                this::currentNode,
                 this::rootLogin);
+    }
+
+    private Optional<Node> currentNode(String name) {
+        return current(all).stream()
+                .filter(member -> member.name().equals(name))
+                .findFirst()
+                .map(NodeLayout::node);
     }
 
     private Optional<String> rootLogin() {

@@ -33,6 +33,7 @@ import java.util.function.Supplier;
  * A cluster that keeps serving while its members are changed one by one.
  *
  * @param polling how long to wait for a member to take part
+ * @param nodes finds a member of the cluster file by its name; its host may be unreachable
  * @param rootLogin see {@link LifeCycle#rootLogin}
  */
 public record RunningCluster(
@@ -41,6 +42,7 @@ public record RunningCluster(
         EtcdSettings settings,
         Polling polling,
         Exclusions exclusions,
+        Function<String, Optional<Node>> nodes,
         Supplier<Optional<String>> rootLogin) {
 
     private static final Set<Refusal> NOT_NOW = EnumSet.of(Refusal.MEMBERS_NOT_CONNECTED, Refusal.NO_MEMBER);
@@ -60,16 +62,17 @@ public record RunningCluster(
 
     /** A cluster whose records are not at hand. */
     public RunningCluster(String name, EtcdClientFactory clients, EtcdSettings settings, Polling polling) {
-        this(name, clients, settings, polling, _ -> false, Optional::empty);
+        this(name, clients, settings, polling, _ -> false, _ -> Optional.empty(), Optional::empty);
     }
 
     public RunningCluster with(Polling newPolling) {
-        return new RunningCluster(name, clients, settings, newPolling, exclusions, rootLogin);
+        return new RunningCluster(name, clients, settings, newPolling, exclusions, nodes, rootLogin);
     }
 
     /** The same cluster, reached at {@code endpoints} only. */
     public RunningCluster at(List<Endpoint> endpoints) {
-        return new RunningCluster(name, clients, settings.withEndpoints(endpoints), polling, exclusions, rootLogin);
+        return new RunningCluster(
+                name, clients, settings.withEndpoints(endpoints), polling, exclusions, nodes, rootLogin);
     }
 
     /** What to do if etcd has refused the login. All checks of a plan give this one remedy, so that advice has it once. */

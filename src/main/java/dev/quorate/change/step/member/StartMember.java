@@ -38,7 +38,6 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
 
     private final Node node;
     private final Optional<RunningCluster> cluster;
-    private final List<Node> members;
     private final List<Node> peers;
     private final StartPrecautions precautions;
     private boolean started;
@@ -56,7 +55,6 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
 
     private StartMember(Node node, Optional<RunningCluster> cluster, List<Node> members) {
         this.node = node;
-        this.members = List.copyOf(members);
         // Those whose settings cannot be changed have no guard, and can have started without their data.
         this.peers = members.stream()
                 .filter(peer -> !peer.runtime().owner().allows(OwnerTask.CONFIGURE)
@@ -162,8 +160,8 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         var data = new StoppedData(node, cluster.get(), RunningCluster.PROBE_TIMEOUT, notCompared::add);
         Optional<StepState.Blocked> byLog = isAlone() ? Optional.empty() : data.refusalOfShortLog();
         Optional<StepState.Blocked> byData = data.refusal().or(() -> byLog);
-        if (byData.isEmpty()) {
-            byData = data.refusalOfCopy(members);
+        if (byData.isEmpty() && !isAlone()) {
+            byData = data.refusalOfCopy();
         }
         return byData.isPresent() ? byData : OnDemandHost.unlessSpared(() -> data.refusalAmong(peers));
     }

@@ -167,24 +167,28 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consume
     }
 
     /**
-     * Refuses a copy of the data of one of {@code members}, which need not run. Two processes with one member ID would acknowledge
-     * writes for each other. Only data with the peer URL of another member is compared.
+     * Refuses a copy of the data of another member, which need not run. Two processes with one member ID would acknowledge writes for
+     * each other. Only data with the peer URL of another member is compared.
      */
-    Optional<StepState.Blocked> refusalOfCopy(List<Node> members) throws InterruptedException {
-        Optional<DataDirectory> own = members.size() < 2 ? Optional.empty() : readable(node);
-        Optional<String> intended = own.flatMap(DataDirectory::ownEntry)
+    Optional<StepState.Blocked> refusalOfCopy() throws InterruptedException {
+        Optional<DataDirectory> own = readable(node);
+        Optional<Node> other = own.flatMap(DataDirectory::ownEntry)
                 .flatMap(new JoiningMember(node)::intendedName)
-                .filter(name -> !name.equals(node.name()));
-        for (Node other : members) {
-            if (intended.equals(Optional.of(other.name()))
-                    && readable(other)
-                            .filter(DataDirectory::startable)
-                            .map(DataDirectory::memberId)
-                            .equals(own.map(DataDirectory::memberId))) {
-                return Optional.of(copyOf(other.name()));
-            }
+                .filter(name -> !node.isCalled(name))
+                .flatMap(cluster.nodes());
+        return other.isEmpty() ? Optional.empty() : refusalOfCopy(own.orElseThrow(), other.get());
+    }
+
+    private Optional<StepState.Blocked> refusalOfCopy(DataDirectory own, Node other) throws InterruptedException {
+        try {
+            return other.readData()
+                    .filter(data -> data.startable() && data.memberId() == own.memberId())
+                    .map(_ -> copyOf(other.name()));
+        } catch (OperatorException e) {
+            unchecked.accept("not checked whether %s has a copy of the data of %s: %s"
+                    .formatted(node.name(), other.name(), e.failure().what()));
+            return Optional.empty();
         }
-        return Optional.empty();
     }
 
     private StepState.Blocked copyOf(String original) {

@@ -9,12 +9,14 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
@@ -32,6 +34,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,39 +98,64 @@ class StartMemberTest {
 
     @Test
     void doesNotStartACopyTogetherWithItsOriginal() throws Exception {
-        RunningCluster down = LivingMembers.living(new FakeCluster("http://e1", "http://e2", "http://e3"));
         Node original = withDataOf(1, 1, 1);
         Node copy = withDataOf(3, 1, 1);
+        RunningCluster down = stopped(original, copy);
 
-        assertThat(StartMember.among(List.of(original, copy), copy, down).inspect())
+        assertThat(new StartMember(copy, down).inspect())
                 .asString()
                 .contains("etcd3 has the data and the member ID of etcd1");
-        assertThat(StartMember.among(List.of(original, copy), original, down).inspect())
-                .isInstanceOf(StepState.Needed.class);
+        assertThat(new StartMember(original, down).inspect()).isEqualTo(StepState.needed("stopped"));
+    }
+
+    @Test
+    void saysSoIfThePossibleOriginalCannotBeRead() throws Exception {
+        Node copy = withDataOf(3, 1, 1);
+        Node original = withData(1, () -> {
+            throw OperatorException.of(ExitCode.BAD_CONNECTION, "no route to etcd1");
+        });
+
+        assertThat(new StartMember(copy, stopped(original, copy)).inspect())
+                .isEqualTo(StepState.needed(
+                        "stopped; not checked whether etcd3 has a copy of the data of etcd1: no route to etcd1"));
     }
 
     @Test
     void startsMembersThatHaveExchangedTheirAddresses() throws Exception {
-        RunningCluster down = LivingMembers.living(new FakeCluster("http://e1", "http://e2", "http://e3"));
         Node third = withDataOf(3, 3, 1);
 
-        assertThat(StartMember.among(List.of(withDataOf(1, 1, 3), third), third, down)
-                        .inspect())
+        assertThat(new StartMember(third, stopped(withDataOf(1, 1, 3), third)).inspect())
                 .isInstanceOf(StepState.Needed.class);
+    }
+
+    private static RunningCluster stopped(Node... members) {
+        RunningCluster down = LivingMembers.living(new FakeCluster("http://e1", "http://e2", "http://e3"));
+        return new RunningCluster(
+                down.name(),
+                down.clients(),
+                down.settings().withEndpoints(List.of(new Endpoint("http://e1"), new Endpoint("http://e3"))),
+                down.polling(),
+                down.exclusions(),
+                name -> Stream.of(members).filter(node -> node.isCalled(name)).findFirst(),
+                down.rootLogin());
     }
 
     /** The stopped member {@code number}. Its data has the member ID {@code id}, at the peer URL of the member {@code place}. */
     private static Node withDataOf(int number, long id, int place) {
         var entry = new Member(id, "etcd" + number, List.of("http://peer" + place + ":2380"), List.of(), false);
+        return withData(number, () -> Optional.of(TestData.of(FakeCluster.CLUSTER, 0, List.of(entry))));
+    }
+
+    private static Node withData(int number, Pending.Work<Optional<DataDirectory>> data) {
         var trial = new GuardTrial();
-        trial.withData(() -> Optional.of(TestData.of(FakeCluster.CLUSTER, 0, List.of(entry))));
+        trial.withData(data);
         Node node = trial.node();
         NodeSettings settings = node.settings()
                 .with(
                         Setting.INITIAL_CLUSTER,
                         "etcd1=http://peer1:2380,etcd2=http://peer2:2380,etcd3=http://peer3:2380");
         return TestNode.of(
-                entry.name(),
+                "etcd" + number,
                 node.host(),
                 ServiceSpec.DEFAULT,
                 node.program(),
@@ -158,7 +186,13 @@ class StartMemberTest {
                 EtcdSettings.KeepAlive.DEFAULT);
         var polling = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
         var cluster = new RunningCluster(
-                "prod", _ -> new FakeCluster("10.0.0.1:2379"), settings, polling, _ -> true, Optional::empty);
+                "prod",
+                _ -> new FakeCluster("10.0.0.1:2379"),
+                settings,
+                polling,
+                _ -> true,
+                _ -> Optional.empty(),
+                Optional::empty);
         NodeSpec member = NodeSpec.of("etcd2", "10.0.0.2");
 
         for (ServiceStatus.State state : List.of(ServiceStatus.State.STOPPED, ServiceStatus.State.PAUSED)) {
