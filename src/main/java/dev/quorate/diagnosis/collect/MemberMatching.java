@@ -66,8 +66,7 @@ record MemberMatching(EndpointAnswers endpoints, List<NodeLayout> layouts) {
     }
 
     private boolean isOf(MemberState entry, Optional<DataDirectory> data) {
-        return data.filter(found -> found.memberId() == entry.member().id()
-                        && found.clusterId() == endpoints.state().orElseThrow().clusterId())
+        return data.filter(found -> found.isOf(endpoints.state().orElseThrow().clusterId(), entry.member()))
                 .isPresent();
     }
 }

@@ -1,8 +1,10 @@
 package dev.quorate.diagnosis.detect;
 
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.RepairOptions;
+import dev.quorate.cluster.membership.OverwrittenName;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.repair.Repair;
@@ -19,23 +21,50 @@ final class CopyDetectors {
 
     private CopyDetectors() {}
 
-    /** The copy has given its own name to the original. Every repair finds members by their names, so none is safe until that is undone. */
+    /** Every repair finds members by their names, so none is safe while an entry has the name of another member. */
     static Optional<Problem> renamed(ClusterEvidence evidence, ClusterState state) {
-        for (MemberEvidence original : evidence.members()) {
-            Optional<String> name = state.members().stream()
-                    .filter(entry -> isRenamedEntryOf(original, entry, state))
-                    .map(entry -> entry.member().name())
-                    .filter(listed -> !listed.equals(original.name()) && hasHost(evidence, listed))
-                    .findFirst();
-            if (name.isPresent()) {
-                return Optional.of(evidence.settings()
-                        .effective(original.name(), Setting.NAME)
-                        .filter(own -> own.value().equals(name.get()))
-                        .map(own -> misnamed(original.name(), own))
-                        .orElseGet(() -> overwritten(original.name(), name.get())));
-            }
+        return evidence.members().stream()
+                .flatMap(member -> state.members().stream()
+                        .filter(entry -> isRenamedEntryOf(member, entry, state))
+                        .flatMap(entry -> renamed(evidence, member.name(), entry.member(), state).stream()))
+                .findFirst();
+    }
+
+    private static Optional<Problem> renamed(
+            ClusterEvidence evidence, String member, Member entry, ClusterState state) {
+        var name = new OverwrittenName(member, entry.name());
+        Optional<SettingEntry> setting = evidence.settings()
+                .effective(member, Setting.NAME)
+                .filter(own -> own.value().equals(name.other()));
+        return evidence.members().stream()
+                .filter(other ->
+                        other.name().equals(name.other()) && !other.name().equals(member))
+                .filter(other -> other.host().isPresent())
+                .findFirst()
+                .map(other ->
+                        setting.map(own -> misnamed(member, own)).orElseGet(() -> byDataOf(other, name, entry, state)));
+    }
+
+    /** Only the data of {@code other}, or its answer under its own ID, shows whether it is a copy. */
+    private static Problem byDataOf(MemberEvidence other, OverwrittenName name, Member entry, ClusterState state) {
+        if (other.hasCopiedData() || other.hasDataOf(entry, state)) {
+            String text = "%s, and %s has the data of %s".formatted(name.text(), name.other(), name.member());
+            return Problem.of(
+                    ProblemKind.RENAMED_BY_COPY,
+                    List.of(Cause.fact(Cause.Kind.COPIED_DATA, text)),
+                    stopAndRestart(name.other(), name.member()));
         }
-        return Optional.empty();
+        boolean noCopy = other.state()
+                .filter(own -> own.member().id() != entry.id())
+                .filter(own -> own.healthy() || other.hasDataOf(own.member(), state))
+                .isPresent();
+        String remedy = noCopy
+                ? "make sure that its settings have the name %s, and restart etcd".formatted(name.member())
+                : name.remedy();
+        return Problem.of(
+                ProblemKind.RENAMED_BY_COPY,
+                List.of(Cause.fact(Cause.Kind.SETTING, name.text())),
+                Repair.of(Action.CHANGE_SETTING, List.of(name.member()), remedy));
     }
 
     /** If the copy has no entry of its own, only the data of {@code member} shows which entry is meant. */
@@ -43,28 +72,7 @@ final class CopyDetectors {
         if (member.state().isPresent()) {
             return entry.name().equals(member.name()) && state.isOverwritten(entry);
         }
-        return member.hasUsableData() && !member.hasCopiedData() && hasIdOf(member, entry, state);
-    }
-
-    private static boolean hasIdOf(MemberEvidence member, MemberState entry, ClusterState state) {
-        return member.data()
-                .filter(data -> data.memberId() == entry.member().id() && data.clusterId() == state.clusterId())
-                .isPresent();
-    }
-
-    private static boolean hasHost(ClusterEvidence evidence, String name) {
-        return evidence.members().stream()
-                .anyMatch(member -> member.name().equals(name) && member.host().isPresent());
-    }
-
-    private static Problem overwritten(String original, String copy) {
-        String text =
-                "the member list has the member ID of %1$s under the name %2$s, so %2$s was started with the data of %1$s"
-                        .formatted(original, copy);
-        return Problem.of(
-                ProblemKind.RENAMED_BY_COPY,
-                List.of(Cause.fact(Cause.Kind.COPIED_DATA, text)),
-                stopAndRestart(copy, original));
+        return member.hasUsableData() && !member.hasCopiedData() && member.hasDataOf(entry.member(), state);
     }
 
     private static Problem misnamed(String member, SettingEntry name) {
@@ -101,8 +109,8 @@ final class CopyDetectors {
                 .filter(copy -> copy.hasCopiedData()
                         && (copy.hasProcess()
                                 || copy.lastExit().filter(ProcessExit::retrying).isPresent()))
-                .filter(copy ->
-                        state.members().stream().anyMatch(entry -> entry.healthy() && hasIdOf(copy, entry, state)))
+                .filter(copy -> state.members().stream()
+                        .anyMatch(entry -> entry.healthy() && copy.hasDataOf(entry.member(), state)))
                 .findFirst()
                 .map(copy -> Problem.of(
                         ProblemKind.COPY_RUNS,

@@ -12,6 +12,7 @@ import dev.quorate.cluster.log.LogReason;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.store.Integrity;
+import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
 import java.util.List;
@@ -222,6 +223,10 @@ public record MemberEvidence(
                 .filter(entry -> !entry.joined())
                 .flatMap(Member::peerUrlFault)
                 .isPresent();
+    }
+
+    public boolean hasDataOf(Member entry, ClusterState cluster) {
+        return data().filter(data -> data.isOf(cluster.clusterId(), entry)).isPresent();
     }
 
     public boolean hasCopiedData() {

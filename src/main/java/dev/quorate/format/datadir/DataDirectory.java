@@ -252,6 +252,11 @@ public record DataDirectory(
         return log.clusterId();
     }
 
+    /** Whether it has the ID of {@code member}, in the cluster with the ID {@code cluster}. */
+    public boolean isOf(long cluster, Member member) {
+        return clusterId() == cluster && memberId() == member.id();
+    }
+
     public long lastTerm() {
         return log.last().term();
     }

@@ -244,6 +244,29 @@ class StartRulesTest {
     }
 
     @Test
+    void aServingMemberIsNotCalledACopyBecauseAnotherOneHasItsName() {
+        assertOnlyTheFirstIsRestarted(new BrokenCluster().serving().serving().serving());
+    }
+
+    @Test
+    void aMemberWithItsOwnDataIsNotCalledACopyBecauseAnotherOneHasItsName() {
+        assertOnlyTheFirstIsRestarted(new BrokenCluster()
+                .serving()
+                .serving()
+                .unanswering(MemberFixtures.findings(MemberFixtures.dataAt(3, 10, 10), "", List.of())));
+    }
+
+    private static void assertOnlyTheFirstIsRestarted(BrokenCluster cluster) {
+        Diagnosis diagnosis = cluster.withFirstNameOverwritten().diagnosis();
+
+        assertThat(diagnosis.advice())
+                .extracting(Advice::action, Advice::members)
+                .containsExactly(tuple(Action.CHANGE_SETTING, List.of("etcd1")));
+        assertThat(diagnosis.next()).doesNotContain("stop");
+        assertThat(diagnosis.causes()).extracting(Cause::kind).doesNotContain(Cause.Kind.COPIED_DATA);
+    }
+
+    @Test
     void withoutAQuorumAStoppedCopyIsNotStartedBesideItsOriginal() {
         var copy = SampleFacts.of(HostFact.Kind.COPIED_DATA, "/data has the data of etcd1", "");
         Diagnosis diagnosis = new BrokenCluster()
@@ -293,9 +316,13 @@ class StartRulesTest {
                 listed.records(),
                 listed.depth());
 
-        assertThat(DiagnosisRules.assess(evidence).diagnosis().advice())
-                .extracting(Advice::action)
-                .containsExactly(Action.STOP_COPY);
+        Diagnosis diagnosis = DiagnosisRules.assess(evidence).diagnosis();
+
+        assertThat(diagnosis.advice()).extracting(Advice::action).containsExactly(Action.CHANGE_SETTING);
+        assertThat(diagnosis.next())
+                .as("neither the settings of etcd4 nor the data of etcd3 are known")
+                .containsSubsequence(
+                        "if etcd4 was started with the name etcd3", "stop etcd on etcd3", "restart etcd on etcd4");
     }
 
     private static MemberFindings blocked(Optional<DataDirectory> data) {

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.membership.JoiningMember;
+import dev.quorate.cluster.membership.OverwrittenName;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.NodeSpec;
@@ -66,8 +67,7 @@ record MemberConflict(String what, String remedy) {
     }
 
     /**
-     * A member that starts with a copy of another's data announces its name under the ID of that member. This concerns {@code member}
-     * if it is the copy, or the original and the copy has its own entry too.
+     * An {@link OverwrittenName} concerns {@code member} if the name is its own, or if the ID is its own and the name is listed twice.
      */
     private static Optional<MemberConflict> overwritten(JoiningMember member, Member entry, List<Member> members) {
         boolean twice = members.stream().anyMatch(other -> entry.isAnnouncedLike(other) && isAsIntended(member, other));
@@ -77,12 +77,8 @@ record MemberConflict(String what, String remedy) {
         return member.intendedName(entry)
                 .filter(original -> concerned
                         && members.stream().noneMatch(other -> other.name().equals(original)))
-                .map(original -> new MemberConflict(
-                        "the member list has %1$s under the name %2$s, so %2$s was probably started with the data of %1$s"
-                                .formatted(original, entry.name()),
-                        ("stop etcd on %s and keep it stopped, then restart etcd on %s, so that it announces its own"
-                                        + " name again")
-                                .formatted(entry.name(), original)));
+                .map(original -> new OverwrittenName(original, entry.name()))
+                .map(name -> new MemberConflict(name.text(), name.remedy()));
     }
 
     private static boolean isAsIntended(JoiningMember member, Member entry) {

@@ -225,7 +225,12 @@ class MemberGuardsTest {
                 .isInstanceOfSatisfying(
                         StepState.Blocked.class,
                         blocked -> assertThat(blocked.remedy())
-                                .contains("restart etcd on etcd3")
+                                .as("a copied configuration leaves the same member list")
+                                .containsSubsequence(
+                                        "if etcd3 was started with the name etcd1",
+                                        "stop etcd on etcd1",
+                                        "restart etcd on etcd3",
+                                        "unavailable")
                                 .doesNotContain("member remove"));
     }
 
