@@ -203,7 +203,7 @@ public record OperationContext(
         return current(all).stream()
                 .filter(member -> member.name().equals(name))
                 .findFirst()
-                .map(NodeLayout::node);
+                .map(NodeLayout::asInstalled);
     }
 
     private Optional<String> rootLogin() {

@@ -1,7 +1,6 @@
 package dev.quorate.change.up;
 
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
@@ -66,8 +65,7 @@ public record StartStoppedMembers(ClusterUp.Ending ending) implements ClusterOpe
         List<NodeLayout> members = cluster.current().stream()
                 .filter(member -> !left.contains(member.name()))
                 .toList();
-        List<Node> nodes =
-                members.stream().map(StartStoppedMembers::asInstalled).toList();
+        List<Node> nodes = members.stream().map(NodeLayout::asInstalled).toList();
         OperationTools tools = cluster.tools();
         return List.of(
                 new ClusterStages(cluster.only(members), PlanOptions.NONE).checkRecord(),
@@ -96,18 +94,6 @@ public record StartStoppedMembers(ClusterUp.Ending ending) implements ClusterOpe
         @Override
         public StepState inspect() {
             return StepState.blocked(other.statement(), other.remedy());
-        }
-    }
-
-    /** The cluster file may already have another data directory for the member. */
-    private static Node asInstalled(NodeLayout member) {
-        try {
-            Node node = member.node();
-            return member.move().isEmpty() || node.files().exists(node.data())
-                    ? node
-                    : member.move().orElseThrow().former();
-        } catch (InterruptedException e) {
-            throw new Interruption(e);
         }
     }
 

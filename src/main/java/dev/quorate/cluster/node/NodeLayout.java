@@ -3,6 +3,7 @@ package dev.quorate.cluster.node;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileAccess.Owner;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.cluster.binary.InstalledEtcd;
 import dev.quorate.cluster.firewall.Firewall;
 import dev.quorate.cluster.firewall.FirewallRule;
@@ -163,6 +164,18 @@ public record NodeLayout(
 
     public MemberRuntime runtime() {
         return MemberRuntime.of(spec);
+    }
+
+    /** The member where it has its data now. The cluster file may already have another data directory for it. */
+    public Node asInstalled() {
+        try {
+            Node node = node();
+            return move().isEmpty() || node.files().exists(node.data())
+                    ? node
+                    : move().orElseThrow().former();
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        }
     }
 
     public Node node() {

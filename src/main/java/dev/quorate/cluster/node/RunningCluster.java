@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  * A cluster that keeps serving while its members are changed one by one.
  *
  * @param polling how long to wait for a member to take part
- * @param nodes finds a member of the cluster file by its name; its host may be unreachable
+ * @param nodes finds a member of the cluster file by its name; this may ask its host
  * @param rootLogin see {@link LifeCycle#rootLogin}
  */
 public record RunningCluster(

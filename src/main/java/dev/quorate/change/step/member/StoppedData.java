@@ -172,21 +172,21 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consume
      */
     Optional<StepState.Blocked> refusalOfCopy() throws InterruptedException {
         Optional<DataDirectory> own = readable(node);
-        Optional<Node> other = own.flatMap(DataDirectory::ownEntry)
+        Optional<String> other = own.flatMap(DataDirectory::ownEntry)
                 .flatMap(new JoiningMember(node)::intendedName)
-                .filter(name -> !node.isCalled(name))
-                .flatMap(cluster.nodes());
+                .filter(name -> !node.isCalled(name));
         return other.isEmpty() ? Optional.empty() : refusalOfCopy(own.orElseThrow(), other.get());
     }
 
-    private Optional<StepState.Blocked> refusalOfCopy(DataDirectory own, Node other) throws InterruptedException {
+    private Optional<StepState.Blocked> refusalOfCopy(DataDirectory own, String other) throws InterruptedException {
         try {
-            return other.readData()
-                    .filter(data -> data.startable() && data.memberId() == own.memberId())
-                    .map(_ -> copyOf(other.name()));
+            Optional<Node> found = cluster.nodes().apply(other);
+            Optional<DataDirectory> theirs = found.isPresent() ? found.get().readData() : Optional.empty();
+            return theirs.filter(data -> data.startable() && data.memberId() == own.memberId())
+                    .map(_ -> copyOf(other));
         } catch (OperatorException e) {
             unchecked.accept("not checked whether %s has a copy of the data of %s: %s"
-                    .formatted(node.name(), other.name(), e.failure().what()));
+                    .formatted(node.name(), other, e.failure().what()));
             return Optional.empty();
         }
     }
