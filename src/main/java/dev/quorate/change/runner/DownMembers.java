@@ -6,6 +6,7 @@ import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.change.journal.StepJournal;
 import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.step.member.ReturningStep;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
@@ -13,6 +14,7 @@ import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +40,7 @@ final class DownMembers implements PlanListener {
     private final ClusterOperation operation;
     private final LockKind kind;
     private final ChangedMembers others;
+    private final Set<String> refusedStarts = ConcurrentHashMap.newKeySet();
     private volatile boolean changed;
     private List<String> lines = List.of();
 
@@ -51,6 +56,13 @@ final class DownMembers implements PlanListener {
     @Override
     public void planStarted(Plan plan) {
         others.planStarted(plan);
+    }
+
+    @Override
+    public void stepInspected(Step step, StepState state) {
+        if (step.unwrapped() instanceof ReturningStep && state instanceof StepState.Blocked) {
+            refusedStarts.add(step.target());
+        }
     }
 
     @Override
@@ -104,8 +116,10 @@ final class DownMembers implements PlanListener {
         if (own.isPresent()) {
             return own;
         }
-        // A member that has crashed would crash again if it were only started.
+        // A member that has crashed would crash again if it were only started, and a start that was refused would be
+        // refused again.
         if (operation.isRecovery()
+                || refusedStarts.contains(node.name())
                 || state == ServiceStatus.State.DEAD
                 || (node.joined() && !node.files().exists(node.data()))) {
             return Optional.of("run 'recover %s' and follow its advice".formatted(name));

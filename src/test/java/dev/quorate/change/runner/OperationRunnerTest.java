@@ -423,6 +423,19 @@ class OperationRunnerTest {
     }
 
     @Test
+    void doesNotAdviseTheStartThatItHasJustRefused() {
+        JoinedMembers.keep(cluster.clusterDirectory(), cluster.spec());
+        hosts.values().forEach(host -> host.withService("etcd.service", ServiceStatus.State.RUNNING));
+        hosts.get("etcd1").withFile(Path.of("/var/lib/etcd/member"), "", FileAccess.PRIVATE);
+
+        assertThatThrownBy(() -> runner().run(line(), cluster, new StopAndRefuseStart()))
+                .isInstanceOfSatisfying(
+                        FailureException.class,
+                        thrown -> assertThat(thrown.failure().hint())
+                                .endsWith("etcd1 is down. To get it back, run 'recover prod' and follow its advice."));
+    }
+
+    @Test
     void anOperationThatIsPartOfACommandNeedsTheLockToo() {
         lockedByColleague();
 
