@@ -14,12 +14,12 @@ import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Starts, stops or disturbs members of the sandbox. This needs no confirmation, because the sandbox is for practice.
  *
  * @param name the command
- * @param members to change, all at the same time
  */
 record MemberChange(String name, List<NodeSpec> members, BiFunction<Node, RunningCluster, Step> change)
         implements ClusterOperation {
@@ -35,8 +35,16 @@ record MemberChange(String name, List<NodeSpec> members, BiFunction<Node, Runnin
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
-        return List.of(
-                Stage.parallel(OperationContext.nodes(cluster.reached()), node -> change.apply(node, cluster.etcd())));
+        return List.of(stage(cluster, node -> change.apply(node, cluster.etcd())));
+    }
+
+    /**
+     * A leader that is stopped together with its followers waits 7 s for a successor. Three members avoid that if they stop in
+     * turn: the leader then has either a quorum or no follower.
+     */
+    static Stage stage(OperationContext cluster, Function<Node, Step> step) {
+        List<Node> nodes = OperationContext.nodes(cluster.reached());
+        return nodes.size() == 3 ? Stage.eachInTurn(nodes, step) : Stage.parallel(nodes, step);
     }
 
     @Override

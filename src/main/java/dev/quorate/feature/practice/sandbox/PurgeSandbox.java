@@ -29,7 +29,7 @@ record PurgeSandbox(Path directory, Runnable forget) implements ClusterOperation
     @Override
     public List<Stage> plan(OperationContext cluster) {
         return List.of(
-                Stage.parallel(OperationContext.nodes(cluster.reached()), StopMember::regardlessOfQuorum),
+                MemberChange.stage(cluster, StopMember::regardlessOfQuorum),
                 Stage.of(new DeleteSandbox(cluster.tools().here(), cluster.clusterDirectory())));
     }
 
