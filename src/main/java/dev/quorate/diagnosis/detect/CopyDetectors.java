@@ -1,7 +1,7 @@
 package dev.quorate.diagnosis.detect;
 
-import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.ProcessExit;
+import dev.quorate.change.step.member.QuorumPolicy;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.membership.OverwrittenName;
@@ -26,28 +26,29 @@ final class CopyDetectors {
         return evidence.members().stream()
                 .flatMap(member -> state.members().stream()
                         .filter(entry -> isRenamedEntryOf(member, entry, state))
-                        .flatMap(entry -> renamed(evidence, member.name(), entry.member(), state).stream()))
+                        .flatMap(entry -> renamed(evidence, member.name(), entry, state).stream()))
                 .findFirst();
     }
 
     private static Optional<Problem> renamed(
-            ClusterEvidence evidence, String member, Member entry, ClusterState state) {
-        var name = new OverwrittenName(member, entry.name());
-        Optional<SettingEntry> setting = evidence.settings()
+            ClusterEvidence evidence, String member, MemberState entry, ClusterState state) {
+        var name = new OverwrittenName(member, entry.member().name());
+        Optional<MemberEvidence> other = evidence.members().stream()
+                .filter(each -> each.name().equals(name.other()) && each.host().isPresent())
+                .findFirst();
+        if (other.isEmpty() || member.equals(name.other())) {
+            return Optional.empty();
+        }
+        return Optional.of(evidence.settings()
                 .effective(member, Setting.NAME)
-                .filter(own -> own.value().equals(name.other()));
-        return evidence.members().stream()
-                .filter(other ->
-                        other.name().equals(name.other()) && !other.name().equals(member))
-                .filter(other -> other.host().isPresent())
-                .findFirst()
-                .map(other ->
-                        setting.map(own -> misnamed(member, own)).orElseGet(() -> byDataOf(other, name, entry, state)));
+                .filter(own -> own.value().equals(name.other()))
+                .map(own -> misnamed(member, own, restart(entry, state)))
+                .orElseGet(() -> byDataOf(other.get(), name, entry, state)));
     }
 
     /** Only the data of {@code other}, or its answer under its own ID, shows whether it is a copy. */
-    private static Problem byDataOf(MemberEvidence other, OverwrittenName name, Member entry, ClusterState state) {
-        if (other.hasCopiedData() || other.hasDataOf(entry, state)) {
+    private static Problem byDataOf(MemberEvidence other, OverwrittenName name, MemberState entry, ClusterState state) {
+        if (other.hasCopiedData() || other.hasDataOf(entry.member(), state)) {
             String text = "%s, and %s has the data of %s".formatted(name.text(), name.other(), name.member());
             return Problem.of(
                     ProblemKind.RENAMED_BY_COPY,
@@ -55,16 +56,22 @@ final class CopyDetectors {
                     stopAndRestart(name.other(), name.member()));
         }
         boolean noCopy = other.state()
-                .filter(own -> own.member().id() != entry.id())
+                .filter(own -> own.member().id() != entry.member().id())
                 .filter(own -> own.healthy() || other.hasDataOf(own.member(), state))
                 .isPresent();
         String remedy = noCopy
-                ? "make sure that its settings have the name %s, and restart etcd".formatted(name.member())
+                ? "make sure that its settings have the name %s, and %s".formatted(name.member(), restart(entry, state))
                 : name.remedy();
         return Problem.of(
                 ProblemKind.RENAMED_BY_COPY,
                 List.of(Cause.fact(Cause.Kind.SETTING, name.text())),
                 Repair.of(Action.CHANGE_SETTING, List.of(name.member()), remedy));
+    }
+
+    private static String restart(MemberState member, ClusterState state) {
+        return QuorumPolicy.mayStop(state, member.name()).allowed()
+                ? "restart etcd"
+                : "restart etcd; the cluster will be unavailable for a moment";
     }
 
     /** If the copy has no entry of its own, only the data of {@code member} shows which entry is meant. */
@@ -75,7 +82,7 @@ final class CopyDetectors {
         return member.hasUsableData() && !member.hasCopiedData() && member.hasDataOf(entry.member(), state);
     }
 
-    private static Problem misnamed(String member, SettingEntry name) {
+    private static Problem misnamed(String member, SettingEntry name, String restart) {
         return Problem.of(
                 ProblemKind.RENAMED_BY_COPY,
                 List.of(Cause.fact(
@@ -85,7 +92,7 @@ final class CopyDetectors {
                 Repair.of(
                         Action.CHANGE_SETTING,
                         List.of(member),
-                        "set its name to %s again, and restart etcd".formatted(member)));
+                        "set its name to %s again, and %s".formatted(member, restart)));
     }
 
     /** Two processes with one member ID make the original exit, so the copy cannot be rebuilt until it is stopped. */

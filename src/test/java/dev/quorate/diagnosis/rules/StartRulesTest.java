@@ -245,18 +245,21 @@ class StartRulesTest {
 
     @Test
     void aServingMemberIsNotCalledACopyBecauseAnotherOneHasItsName() {
-        assertOnlyTheFirstIsRestarted(new BrokenCluster().serving().serving().serving());
+        assertThat(restartOfTheFirst(new BrokenCluster().serving().serving().serving()))
+                .doesNotContain("unavailable");
     }
 
     @Test
     void aMemberWithItsOwnDataIsNotCalledACopyBecauseAnotherOneHasItsName() {
-        assertOnlyTheFirstIsRestarted(new BrokenCluster()
+        BrokenCluster cluster = new BrokenCluster()
                 .serving()
                 .serving()
-                .unanswering(MemberFixtures.findings(MemberFixtures.dataAt(3, 10, 10), "", List.of())));
+                .unanswering(MemberFixtures.findings(MemberFixtures.dataAt(3, 10, 10), "", List.of()));
+
+        assertThat(restartOfTheFirst(cluster)).contains("the cluster will be unavailable for a moment");
     }
 
-    private static void assertOnlyTheFirstIsRestarted(BrokenCluster cluster) {
+    private static String restartOfTheFirst(BrokenCluster cluster) {
         Diagnosis diagnosis = cluster.withFirstNameOverwritten().diagnosis();
 
         assertThat(diagnosis.advice())
@@ -264,6 +267,7 @@ class StartRulesTest {
                 .containsExactly(tuple(Action.CHANGE_SETTING, List.of("etcd1")));
         assertThat(diagnosis.next()).doesNotContain("stop");
         assertThat(diagnosis.causes()).extracting(Cause::kind).doesNotContain(Cause.Kind.COPIED_DATA);
+        return diagnosis.next();
     }
 
     @Test
