@@ -27,6 +27,20 @@ class GeneratedDisastersIT {
     @TestFactory
     Stream<DynamicTest> manySeeds() {
         return seeds.tests(SeedList.drawn(
-                getClass(), 30, 29, 110, 143, 132341, 149338, 151844, 151847, 151857, 339234, 478699, 573058, 700669));
+                getClass(),
+                30,
+                29,
+                110,
+                143,
+                132341,
+                149338,
+                151844,
+                151847,
+                151857,
+                339234,
+                355653,
+                478699,
+                573058,
+                700669));
     }
 }

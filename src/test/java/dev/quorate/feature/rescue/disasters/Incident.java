@@ -47,6 +47,7 @@ final class Incident implements AutoCloseable {
     private final Set<String> damagedDatabases = new HashSet<>();
     private final Map<String, Long> databaseRevisions = new HashMap<>();
     private Optional<SlowHashProxy> proxy = Optional.empty();
+    private boolean expiredHere;
 
     Incident(Lab lab, Clients clients) {
         this.lab = lab;
@@ -62,6 +63,11 @@ final class Incident implements AutoCloseable {
     /** The kinds of fault that have hit a member. A fault of a host that was already gone has not, and a pause or a kill does not count if a later fault has undone it. */
     Set<Kind> injected() {
         return injected;
+    }
+
+    /** Whether the certificates on this machine were made to expire, which needs no host that can be reached. */
+    boolean expiredHere() {
+        return expiredHere;
     }
 
     /** The members whose hosts can be reached. */
@@ -245,6 +251,7 @@ final class Incident implements AutoCloseable {
         }
         PkiStore past = known.pki(Clock.offset(Clock.systemUTC(), Duration.ofDays(-366)));
         new StoreRenewals(store).renew(past.authority(PkiStore.NO_PASSPHRASE).renewed(), certificates, false);
+        expiredHere = true;
         for (String member : members) {
             for (Path file : certificatesIn(site.root(member).resolve("etc/etcd/pki"))) {
                 Files.writeString(file, Files.readString(byContent.get(Files.readString(file))));

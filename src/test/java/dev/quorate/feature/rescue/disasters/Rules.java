@@ -77,7 +77,8 @@ final class Rules {
         this.lab = lab;
         this.incident = incident;
         this.clients = clients;
-        this.causes = new StatedCauses(incident::hitBy, lab.scenario().change());
+        this.causes = new StatedCauses(
+                incident::hitBy, incident::expiredHere, lab.scenario().change());
         this.undamaged = restores() ? incident.inBackup() : incident.onUndamagedFiles();
         acceptRestore();
         lab.transcript()

@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -17,6 +18,7 @@ final class StatedCauses {
             Stream.of(Kind.values()).filter(Kind::changesFiles).toArray(Kind[]::new);
 
     private final Function<Kind, Set<String>> victims;
+    private final BooleanSupplier expiredHere;
     private final Set<Cause.Kind> ofChange;
     private final boolean moves;
     private final Set<Kind> named = EnumSet.noneOf(Kind.class);
@@ -26,10 +28,12 @@ final class StatedCauses {
 
     /**
      * @param victims the members that a kind of fault affects now
+     * @param expiredHere whether the certificates on this machine were made to expire
      * @param change the unfinished operation, which can have made some causes true
      */
-    StatedCauses(Function<Kind, Set<String>> victims, Optional<Change> change) {
+    StatedCauses(Function<Kind, Set<String>> victims, BooleanSupplier expiredHere, Optional<Change> change) {
         this.victims = victims;
+        this.expiredHere = expiredHere;
         this.ofChange = change.map(Change::causes).orElse(Set.of());
         this.moves =
                 change.filter(each -> each.operation() == Change.Operation.MOVE).isPresent();
@@ -82,7 +86,8 @@ final class StatedCauses {
             case VOTE_DIFFERS -> any(FILE_FAULTS) || repairing;
             case SETTING -> any(Kind.MISTYPED_SETTING, Kind.NEW_ADDRESS) || repairing;
             case CONFIGURATION_DIFFERS -> hit(cause, Kind.MISTYPED_SETTING) || any(Kind.NEW_ADDRESS) || repairing;
-            case CERTIFICATE_EXPIRED, CERTIFICATE_REJECTED -> any(Kind.EXPIRY);
+            case CERTIFICATE_EXPIRED -> any(Kind.EXPIRY) || (cause.member().isEmpty() && expiredHere.getAsBoolean());
+            case CERTIFICATE_REJECTED -> any(Kind.EXPIRY);
             case DATA_DAMAGED -> hit(cause, FILE_FAULTS) || hit(cause, Kind.FULL_DISK);
             case DATA_DIFFERS, ALARM, STARTED_ALONE -> any(FILE_FAULTS);
             case REVISION_FELL, DATA_REPLACED, MEMBER_AHEAD, SEPARATE_CLUSTER -> any(FILE_FAULTS) || repairing;

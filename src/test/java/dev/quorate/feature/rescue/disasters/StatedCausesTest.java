@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class StatedCausesTest {
 
-    private final StatedCauses causes =
-            new StatedCauses(kind -> kind == Kind.FULL_DISK ? Set.of("etcd2") : Set.of(), Optional.empty());
+    private final StatedCauses causes = new StatedCauses(
+            kind -> kind == Kind.FULL_DISK ? Set.of("etcd2") : Set.of(), () -> false, Optional.empty());
 
     @Test
     void anInjectedFaultIsCountedAsNamed() throws IOException {
