@@ -81,11 +81,12 @@ final class LogCauses {
                 .flatMap(log -> log.ongoingCause(evidence.records().now()));
     }
 
-    /** If all members serve and the error has paused, no advice follows, so this has the remedy too. */
+    /** If all members serve, the error has paused and no renewal is due, no advice follows, so this has the remedy too. */
     private static Optional<Cause> explanation(ClusterEvidence evidence, MemberEvidence member, List<Repeated> errors) {
         boolean noStep =
                 evidence.members(each -> each != MemberCondition.SERVES).isEmpty()
-                        && ongoing(evidence, member).isEmpty();
+                        && ongoing(evidence, member).isEmpty()
+                        && evidence.site().kubernetes().expired().isEmpty();
         return KnownLogLine.causeIn(errors.stream()
                         .limit(MAX_QUOTES)
                         .map(each -> each.line().text())

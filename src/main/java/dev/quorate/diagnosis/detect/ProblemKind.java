@@ -224,6 +224,7 @@ public enum ProblemKind {
                     PROCESS_AT_RISK,
                     CLIENT_TLS_FAILED,
                     TOKENS_REJECTED,
+                    KUBEADM_EXPIRED,
                     BLOCKERS,
                     LASTING_BLOCKERS,
                     RECOVERY_TO_CONTINUE,

@@ -155,6 +155,24 @@ class QuotedLogsTest {
     }
 
     @Test
+    void theRenewalWithKubeadmIsTheOnlyRemedyForARejectedApiServer() {
+        String expired = "x509: certificate has expired or is not yet valid";
+        var line = new LogLine(LogLine.Level.ERROR, "rejected", expired, Optional.of(LocalRecords.NONE.now()));
+        Map<String, RecentErrors> logs = Map.of("etcd1", new RecentErrors(List.of(new Repeated(line, 4)), 0));
+
+        Diagnosis unknownClient = diagnose(new BrokenCluster().serving(), logs);
+        Diagnosis apiServer = diagnose(new BrokenCluster().serving().with(MemberFixtures.KUBEADM_EXPIRED), logs);
+        Diagnosis paused = diagnose(
+                new BrokenCluster().serving().with(MemberFixtures.KUBEADM_EXPIRED), Map.of("etcd1", log(expired)));
+
+        assertThat(unknownClient.advice()).extracting(Advice::action).containsExactly(Action.CHANGE_SETTING);
+        assertThat(apiServer.advice()).extracting(Advice::action).containsExactly(Action.RENEW_WITH_KUBEADM);
+        assertThat(paused.reasons())
+                .anyMatch(reason -> reason.contains(expired))
+                .noneMatch(reason -> reason.contains("pki renew"));
+    }
+
+    @Test
     void aMemberBetweenTwoPanicsGetsTheRepairForThatPanic() {
         MemberFindings looping = MemberFixtures.restarting("tocommit(23) is out of range [lastIndex(12)]");
 
