@@ -95,7 +95,11 @@ public final class Certificate {
 
     /** The serial number in lower-case hexadecimal with an even number of digits, as stored in the index. */
     public String serialText() {
-        String digits = serial().toString(16);
+        return serialText(serial());
+    }
+
+    static String serialText(BigInteger serial) {
+        String digits = serial.toString(16);
         return digits.length() % 2 == 0 ? digits : "0" + digits;
     }
 

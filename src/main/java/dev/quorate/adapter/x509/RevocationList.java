@@ -1,11 +1,20 @@
 package dev.quorate.adapter.x509;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.cert.CRLReason;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509CRL;
+import java.security.cert.X509CRLEntry;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.CRLNumber;
 import org.bouncycastle.asn1.x509.Extension;
@@ -19,10 +28,43 @@ import org.bouncycastle.cert.X509v2CRLBuilder;
 public record RevocationList(List<Entry> revoked, Instant issued, Validity validity) {
 
     /** A revoked certificate. */
-    public record Entry(BigInteger serial, Instant time, RevocationReason reason) {}
+    public record Entry(BigInteger serial, Instant time, RevocationReason reason) {
+        public String serialText() {
+            return Certificate.serialText(serial);
+        }
+    }
 
     public RevocationList {
         revoked = List.copyOf(revoked);
+    }
+
+    /** The entries of a list in DER or PEM, whoever has signed it; empty if {@code content} is no such list. */
+    public static Optional<List<Entry>> parse(byte[] content) {
+        try {
+            var list = (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(content));
+            Set<? extends X509CRLEntry> entries = list.getRevokedCertificates();
+            return Optional.of(
+                    entries == null
+                            ? List.of()
+                            : entries.stream().map(RevocationList::entry).toList());
+        } catch (GeneralSecurityException e) {
+            return Optional.empty();
+        }
+    }
+
+    public static boolean isPem(byte[] content) {
+        return new String(content, StandardCharsets.ISO_8859_1).contains("-----BEGIN X509 CRL");
+    }
+
+    private static Entry entry(X509CRLEntry entry) {
+        CRLReason reason = entry.getRevocationReason();
+        return new Entry(
+                entry.getSerialNumber(),
+                entry.getRevocationDate().toInstant(),
+                Arrays.stream(RevocationReason.values())
+                        .filter(each -> reason != null && each.name().equals(reason.name()))
+                        .findFirst()
+                        .orElse(RevocationReason.UNSPECIFIED));
     }
 
     /** The list in DER, signed by {@code authority}. */
