@@ -117,6 +117,9 @@ final class CopyCheck {
             }
         }
         if (found.base().isPresent()) {
+            if (!use.isUrgent()) {
+                records.requireReadable();
+            }
             requireNothingUndone(found, found.base().get());
             records.unrecorded()
                     .ifPresent(

@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.identity.RecordCopies;
@@ -25,13 +26,15 @@ import java.util.stream.Stream;
  *
  * @param changed the member's files that have changed since the last recorded change, with the times by the host's clock
  * @param removal the last version of the cluster that was last removed from this host
+ * @param failure why the host could not be read
  */
 public record HostRecord(
         Node node,
         State state,
         Optional<SharedRecord> record,
         Map<String, Instant> changed,
-        Optional<SharedRecord> removal) {
+        Optional<SharedRecord> removal,
+        Optional<Failure> failure) {
 
     private static final ShellScript READ = ShellScript.file("shared-record", "read the shared record");
     private static final ShellScript WRITE = new ShellScript("write the shared record", READ.text());
@@ -87,28 +90,28 @@ public record HostRecord(
             Tolerated.failure("read the shared record on " + node.name(), e);
             boolean absent = e.failure().exitCode() == ExitCode.BAD_CONNECTION
                     || e.failure().refusal().sparesVolume();
-            return without(node, absent ? State.NOT_REACHED : State.UNREADABLE);
+            return without(node, absent ? State.NOT_REACHED : State.UNREADABLE, Optional.of(e.failure()));
         }
         String[] parts = output.split("(?m)^record\n", 2);
         Optional<SharedRecord> removal = SharedRecordText.parse(SharedFiles.lines(parts[0].lines()
                 .filter(line -> line.startsWith(REMOVED))
                 .map(line -> line.substring(REMOVED.length()))));
         if (parts.length < 2) {
-            return new HostRecord(node, State.MISSING, Optional.empty(), Map.of(), removal);
+            return new HostRecord(node, State.MISSING, Optional.empty(), Map.of(), removal, Optional.empty());
         }
         Optional<SharedRecord> record = parser.apply(parts[1]);
         if (record.isEmpty()) {
-            return without(node, SharedRecordText.isNewer(parts[1]) ? State.NEWER : State.DAMAGED);
+            return without(node, SharedRecordText.isNewer(parts[1]) ? State.NEWER : State.DAMAGED, Optional.empty());
         }
         Map<String, Instant> changed = new TreeMap<>();
         CHANGED.matcher(parts[0])
                 .results()
                 .forEach(line -> changed.put(line.group(2), Instant.ofEpochSecond(Long.parseLong(line.group(1)))));
-        return new HostRecord(node, State.PRESENT, record, changed, removal);
+        return new HostRecord(node, State.PRESENT, record, changed, removal, Optional.empty());
     }
 
-    private static HostRecord without(Node node, State state) {
-        return new HostRecord(node, state, Optional.empty(), Map.of(), Optional.empty());
+    private static HostRecord without(Node node, State state, Optional<Failure> failure) {
+        return new HostRecord(node, state, Optional.empty(), Map.of(), Optional.empty(), failure);
     }
 
     /**

@@ -3,6 +3,8 @@ package dev.quorate.cluster.shared;
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
@@ -149,6 +151,25 @@ public record HostRecords(List<HostRecord> hosts) {
                             .formatted(String.join(", ", newer)),
                     "upgrade Quorate on this machine; until then, only repairs are possible");
         }
+    }
+
+    /** @throws OperatorException if a host may have a record that cannot be read, and no other host has one */
+    public void requireReadable() {
+        List<String> unreadable = in(HostRecord.State.UNREADABLE);
+        if (unreadable.isEmpty() || !records().isEmpty()) {
+            return;
+        }
+        Failure cause = hosts.stream()
+                .filter(host -> host.state() == HostRecord.State.UNREADABLE)
+                .flatMap(host -> host.failure().stream())
+                .findFirst()
+                .orElseThrow();
+        throw OperatorException.of(
+                cause.exitCode(),
+                "cannot read the shared record on %s, so this command could undo a change from another machine: %s"
+                        .formatted(String.join(", ", unreadable), cause.what()),
+                Hint.repeat(
+                        "correct this on one host, and run the command again; until then, only repairs are possible"));
     }
 
     /** A warning for each reason why records could not be used. */

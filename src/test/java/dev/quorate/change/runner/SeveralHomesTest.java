@@ -683,6 +683,22 @@ class SeveralHomesTest {
     }
 
     @Test
+    void aChangeIsRefusedIfNoRecordCanBeRead() throws Exception {
+        bob.edit("50000", "70000").apply();
+        for (String member : ALL) {
+            Files.delete(record(member));
+            // Reading this file at its beginning is an I/O error, even for root.
+            Files.createSymbolicLink(record(member), Path.of("/proc/self/mem"));
+        }
+
+        assertThatThrownBy(alice::apply)
+                .hasMessageContainingAll("cannot read the shared record on etcd1", "Input/output error");
+
+        assertThat(applied("etcd1")).content().contains("70000");
+        assertThat(alice.repair()).contains("may go unnoticed");
+    }
+
+    @Test
     void aChangeWithoutARecordIsNoticedOnce() throws Exception {
         Files.writeString(applied("etcd2"), "by an earlier release");
 
