@@ -4,6 +4,7 @@ import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
 import java.util.List;
+import java.util.Optional;
 
 /** The values of a parsed command, for a line that is being checked or run. */
 public interface ParsedValues extends PositionalWords {
@@ -33,6 +34,13 @@ public interface ParsedValues extends PositionalWords {
     @Override
     default List<Word> positionals() {
         return parsed().positionals();
+    }
+
+    @Override
+    default Optional<String> lastWordAsTyped() {
+        return positionals().isEmpty()
+                ? Optional.empty()
+                : parsed().source().typed(positionals().getLast());
     }
 
     @Override

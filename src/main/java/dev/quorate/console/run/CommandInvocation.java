@@ -126,13 +126,6 @@ public final class CommandInvocation implements Invocation, ParsedValues {
     }
 
     @Override
-    public Optional<String> lastWordAsTyped() {
-        return positionals().isEmpty()
-                ? Optional.empty()
-                : parsed.source().typed(positionals().getLast());
-    }
-
-    @Override
     public Values bind(List<CommandSpec> commands, List<String> words) {
         return guarded(Binder.within(commands, words));
     }

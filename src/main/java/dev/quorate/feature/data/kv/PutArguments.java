@@ -64,6 +64,7 @@ final class PutArguments {
                 .example("put /app/session ann --ttl 60")
                 .arguments(KEY, VALUE)
                 .flags(FILE, LEASE, TTL, PREVIOUS, IGNORE_VALUE, IGNORE_LEASE)
+                .inScripts(PutArguments::refuseLostQuotes)
                 .readsInput();
     }
 
@@ -71,6 +72,7 @@ final class PutArguments {
     static PutRequest request(Values values, Supplier<Bytes> input) {
         Contradiction.refuseBoth(values.given(TTL), "--ttl", values.given(LEASE), "--lease");
         Contradiction.refuseBoth(values.given(TTL), "--ttl", values.get(IGNORE_LEASE), "--ignore-lease");
+        refuseLostQuotes(values);
         return new PutRequest(
                 Bytes.of(values.get(KEY)),
                 value(values, input),
@@ -113,10 +115,7 @@ final class PutArguments {
 
     /** A note for a value that is stored as it is, though it looks as if JSON, a file or a secret was meant. */
     static Optional<String> remark(Invocation invocation) {
-        if (invocation
-                .get(VALUE)
-                .filter(value -> hasLostQuotes(value, invocation))
-                .isPresent()) {
+        if (shellMayHaveRemovedQuotes(invocation)) {
             return Optional.of(
                     "warning: the double quotes were removed, so the stored value is not valid JSON; to keep them,"
                             + " put the whole value in single quotes: put KEY '{\"name\":1}'");
@@ -135,13 +134,27 @@ final class PutArguments {
                         + Quoting.of(name));
     }
 
-    /** A shell has removed the quotes before Quorate sees them, so there the form of the value must decide. */
-    private static boolean hasLostQuotes(String value, Invocation invocation) {
-        return invocation
-                .lastWordAsTyped()
-                .map(typed -> !typed.equals(value) && JsonValue.of(typed).isPresent())
-                .orElseGet(() -> invocation.interactive()
-                        && UNQUOTED_OBJECT.matcher(value).matches());
+    /** JSON that is typed without single quotes around it would lose its double quotes, and no longer be JSON. */
+    private static void refuseLostQuotes(Values values) {
+        Optional<String> json =
+                values.lastWordAsTyped().filter(typed -> JsonValue.of(typed).isPresent());
+        if (json.isPresent()
+                && values.get(VALUE).filter(value -> !value.equals(json.get())).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "the value is JSON, but would be stored without its double quotes",
+                    "put the whole value in single quotes: put KEY '{\"name\":1}'");
+        }
+    }
+
+    /** A shell has removed the quotes before Quorate sees them, so only the form of the value can suggest it. */
+    private static boolean shellMayHaveRemovedQuotes(Invocation invocation) {
+        return invocation.lastWordAsTyped().isEmpty()
+                && invocation.interactive()
+                && invocation
+                        .get(VALUE)
+                        .filter(UNQUOTED_OBJECT.asMatchPredicate())
+                        .isPresent();
     }
 
     /** Reads the value from standard input. A person is told so, because the command seems to hang otherwise. */

@@ -307,9 +307,12 @@ class EditIT {
     }
 
     @Test
-    void putWarnsIfJsonHasLostItsQuotes() {
-        assertThat(program("").runScript("get x; put /j {\"ttl\":30}").errorText())
-                .contains("double quotes were removed");
+    void putRefusesJsonThatWouldLoseItsQuotes() {
+        assertThat(program("").runScript("put /first 1; put /j {\"ttl\":30}").errorText())
+                .contains("without its double quotes");
+        assertThat(program("").run("get", "/first").output()).isEmpty();
+        assertThat(program("").runScript("let n = 30; put /j {\"ttl\":\"$n\"}").errorText())
+                .contains("without its double quotes");
         assertThat(program("")
                         .runScript("put /j '{\"ttl\":30}'; put /j '{ttl:30}'; put /j [1]")
                         .error())
