@@ -24,22 +24,13 @@ record NewUser(String name, Optional<String> password) {
         }
         int colon = word.indexOf(':');
         if (colon < 0) {
-            return warned(invocation, new NewUser(word, Optional.of(NewPassword.of(invocation, word))));
+            return new NewUser(word, Optional.of(NewPassword.of(invocation, word)));
         }
         if (colon == 0) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS, "empty user name is not allowed", "use the form name:password");
         }
-        return warned(invocation, new NewUser(word.substring(0, colon), Optional.of(word.substring(colon + 1))));
-    }
-
-    /** Warns about an empty password: etcd accepts it, and then anyone can log in with an empty password. */
-    private static NewUser warned(Invocation invocation, NewUser user) {
-        if (user.password().filter(String::isEmpty).isPresent()) {
-            invocation.note(
-                    "Warning: the password of " + user.name() + " is empty, so anyone can log in as " + user.name());
-        }
-        return user;
+        return new NewUser(word.substring(0, colon), Optional.of(word.substring(colon + 1)));
     }
 
     ResponseHeader add(Access access) {

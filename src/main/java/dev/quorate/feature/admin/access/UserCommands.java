@@ -3,7 +3,8 @@ package dev.quorate.feature.admin.access;
 import static dev.quorate.feature.admin.access.AccessWords.command;
 
 import dev.quorate.adapter.etcd.Access;
-import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -79,6 +80,7 @@ record UserCommands(Connections connections, CutOffNotice notice, boolean asEtcd
 
     private void add(Invocation invocation) {
         NewUser user = NewUser.of(invocation, invocation.get(NEW_USER));
+        user.password().ifPresent(password -> refuseEmpty(user.name(), password));
         invocation.print(ChangeView.ofUser(user.name(), "created", user.add(access())));
     }
 
@@ -108,8 +110,20 @@ record UserCommands(Connections connections, CutOffNotice notice, boolean asEtcd
     private void changePassword(Invocation invocation) throws InterruptedException {
         String user = invocation.get(AccessWords.USER_WITH_PASSWORD);
         notice.beforeNewPassword(invocation, user);
-        ResponseHeader header = access().changePassword(user, NewPassword.of(invocation, user));
-        invocation.print(ChangeView.ofPassword(user, header));
+        String password = NewPassword.of(invocation, user);
+        refuseEmpty(user, password);
+        invocation.print(ChangeView.ofPassword(user, access().changePassword(user, password)));
+    }
+
+    /** etcd and etcdctl accept an empty password, which usually comes from an unset variable or an empty file. */
+    private void refuseEmpty(String user, String password) {
+        if (password.isEmpty() && !asEtcdctl) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "the new password of %s is empty, so anyone could log in as %1$s; nothing was changed"
+                            .formatted(user),
+                    "specify a password; to create a user who logs in only with a certificate, use 'user add --no-password'");
+        }
     }
 
     private void grantRole(Invocation invocation) {

@@ -104,11 +104,16 @@ class AccessIT {
     }
 
     @Test
-    void warnsOfAnEmptyPassword() {
-        Result added = program().run("user", "add", "ann:");
+    void refusesAnEmptyPassword() {
+        program().succeeds("user", "add", "bob:secret");
 
-        assertThat(added.output()).isEqualTo("User ann created\n");
-        assertThat(added.error()).containsExactly("Warning: the password of ann is empty, so anyone can log in as ann");
+        assertThat(program().fails("user", "add", "ann:").errorText()).contains("password of ann is empty");
+        assertThat(program()
+                        .runWith("\n", "user", "passwd", "bob", "--interactive=false")
+                        .errorText())
+                .contains("password of bob is empty");
+
+        assertThat(program().run("user", "list").output()).isEqualTo("bob\n");
     }
 
     @Test
