@@ -4,7 +4,7 @@
 
   <groupId>dev.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>1.1.0</version>
+  <version>2.0.0</version>
   <name>Quorate</name>
   <description>The console an operator opens to build, run and rescue etcd clusters.</description>
 

@@ -44,13 +44,13 @@ class PackagesE2E {
         OperatorHost host = new OperatorHost(TestHosts.fresh(1));
         pack("--no-class-cache", "deb");
 
-        host.asRoot("dpkg -i " + host.receive(packed("quorate_1.1.0_")));
+        host.asRoot("dpkg -i " + host.receive(packed("quorate_2.0.0_")));
         host.export("QUORATE_CLASSES=-Xshare:auto");
 
         assertThat(host.run("quorate --version")).isEqualTo(version);
         assertThat(host.run("dpkg-query -W quorate"))
                 .contains(
-                        "1.1.0",
+                        "2.0.0",
                         Files.readString(CHECKOUT.resolve("target/commit")).split("[ -]", 2)[0]);
         assertThat(host.run("zcat /usr/share/man/man1/quorate.1.gz")).contains(".TH", "recover");
         assertThat(host.run("cat /usr/share/doc/quorate/sbom.cdx.json"))
@@ -69,11 +69,11 @@ class PackagesE2E {
     void theArchiveKeepsItsClassCacheWhereverItIsPut() throws Exception {
         OperatorHost host = new OperatorHost(TestHosts.fresh(1));
         pack("archive", "deb");
-        Path archive = packed("quorate-1.1.0-linux-");
+        Path archive = packed("quorate-2.0.0-linux-");
 
         host.asRoot("mkdir '/opt/a b' && tar -C '/opt/a b' -xf " + host.receive(archive)
                 + " && mount --bind -o ro /opt /opt && rm /usr/bin/apt-get");
-        host.export("PATH='/opt/a b/quorate-1.1.0/bin':$PATH");
+        host.export("PATH='/opt/a b/quorate-2.0.0/bin':$PATH");
 
         assertThat(List.of(Files.size(archive), Files.size(packed("quorate_")))).allMatch(size -> size <= MAX_BYTES);
         assertThat(host.run(CACHED + "quorate --version; test ! -e .cache")).isEqualTo(version);
@@ -83,7 +83,7 @@ class PackagesE2E {
                 .until(() -> host.run("ls .cache/quorate/classes/*-frequent").equals("quorate.aot\n"));
         assertThat(host.run("QUORATE_JAVA_OPTIONS='-XX:AOTMode=on -Xlog:aot' quorate version"))
                 .contains("-frequent/quorate.aot", "etcdctl version");
-        assertThat(host.run("cp -r /opt/*/quorate-1.1.0 copy; " + CACHED + "copy/bin/quorate --version"))
+        assertThat(host.run("cp -r /opt/*/quorate-2.0.0 copy; " + CACHED + "copy/bin/quorate --version"))
                 .isEqualTo(version);
         assertThat(host.run("QUORATE_ETCD_RELEASES=file:///srv/none quorate sandbox up 2>&1 || echo status $?"))
                 .contains("will be downloaded from file:///srv/none", "status 1")
@@ -107,7 +107,7 @@ class PackagesE2E {
         host.export("PATH=" + host.receive(directory.resolve("a prefix")) + "/bin:$PATH");
 
         assertThat(said)
-                .contains("Installed quorate 1.1.0 (commit ", ") as " + directory.resolve("a prefix/bin/quorate"));
+                .contains("Installed quorate 2.0.0 (commit ", ") as " + directory.resolve("a prefix/bin/quorate"));
         assertThat(host.run(CACHED + "quorate --version"))
                 .contains(run("git", "-C", CHECKOUT.toString(), "rev-parse", "HEAD")
                         .substring(0, 12));
@@ -126,8 +126,8 @@ class PackagesE2E {
     void thePortableArchiveNeedsJavaAndMakesItsClassCacheOnce() throws Exception {
         OperatorHost host = new OperatorHost(TestHosts.fresh(1));
         pack("portable");
-        host.run("mkdir 'a b' && tar -C 'a b' -xf " + host.receive(packed("quorate-1.1.0-portable")));
-        host.export("PATH=\"$HOME/a b/quorate-1.1.0/bin:$PATH\"");
+        host.run("mkdir 'a b' && tar -C 'a b' -xf " + host.receive(packed("quorate-2.0.0-portable")));
+        host.export("PATH=\"$HOME/a b/quorate-2.0.0/bin:$PATH\"");
 
         String withoutJava = host.run("quorate --version 2>&1 || echo status $?");
         host.export("JAVA_HOME=" + host.receive(Path.of(System.getProperty("java.home"))));
