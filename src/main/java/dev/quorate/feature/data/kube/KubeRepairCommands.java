@@ -77,6 +77,7 @@ final class KubeRepairCommands implements CommandGroup {
                                 ClusterPast.AT,
                                 SNAPSHOT,
                                 OVERWRITE,
+                                CollectorReset.RESTARTED,
                                 KubeCommands.PREFIX,
                                 SudoFlags.FILE,
                                 SudoFlags.ENVIRONMENT)

@@ -1,5 +1,6 @@
 package dev.quorate.feature.data.kube;
 
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.data.kube.RestoredObjects.Entry;
@@ -41,7 +42,7 @@ record ObjectWriter(
                     invocation, keys, collector, new CollectorReset.WithoutKubernetes(), Optional.empty());
         }
         Optional<ControllerPause> pause = ControllerPause.of(invocation, shared, collector.client(), now.prefix());
-        CollectorReset reset = CollectorReset.choose(pause, collector);
+        CollectorReset reset = CollectorReset.choose(pause, collector, invocation.get(CollectorReset.RESTARTED));
         return new ObjectWriter(
                 invocation,
                 keys,
@@ -50,14 +51,23 @@ record ObjectWriter(
                 pause.filter(found -> !found.managers().stopped().isEmpty()));
     }
 
-    /** Any object that comes back may be an owner, also of objects that its controller has yet to create. */
+    /**
+     * Any object that comes back may be an owner, also of objects that its controller has yet to create.
+     *
+     * @throws OperatorException if the operator would have to act before the question, and is not asked
+     */
     void announce(List<Entry> writes) {
         if (unfinished.isPresent()) {
             invocation.note("an earlier restore has left kube-controller-manager stopped; it will be started again");
         }
-        if (!writes.isEmpty()) {
-            reset.notice().ifPresent(invocation::note);
+        if (writes.isEmpty()) {
+            return;
         }
+        boolean unattended = invocation.assumeYes() || !(invocation.interactive() || invocation.dryRun());
+        if (unattended && reset instanceof CollectorReset.ByOperator(String reason)) {
+            throw CollectorReset.refusal("Quorate cannot make it forget the deleted owners, because " + reason);
+        }
+        reset.notice().ifPresent(invocation::note);
     }
 
     /** Starts what an earlier restore has left stopped. */
@@ -76,7 +86,7 @@ record ObjectWriter(
             case CollectorReset.WithoutKubernetes _ -> keys.write(invocation, changes);
             case CollectorReset.ByPause(ControllerPause pause) -> writeDuring(pause, changes);
             case CollectorReset.ByLease _ -> writeAfterLease(changes);
-            case CollectorReset.ByOperator _ -> writeAfterRestart(changes);
+            case CollectorReset.ByOperator _, CollectorReset.Restarted _ -> writeAfterRestart(changes);
         };
         Predicate<StoredObject> skipped =
                 object -> result.refused().contains(object.stored().key());
@@ -104,18 +114,14 @@ record ObjectWriter(
         return result;
     }
 
-    /** A controller manager that is stopped remembers nothing, so the restore goes on without a response. */
     private KeyRestore.Written writeAfterLease(List<KeyChange> changes) throws InterruptedException {
         finishEarlier();
         invocation.note("waiting for the garbage collector");
-        boolean confirmed = collector.forgetOwners();
-        if (!confirmed) {
-            invocation.note(
-                    "warning: the garbage collector has not responded, and may delete restored objects later. If"
-                            + " kube-controller-manager is running, restart it, and then run this command again");
+        if (!collector.forgetOwners()) {
+            throw CollectorReset.refusal("it has not deleted the temporary Lease, or you may not create that Lease");
         }
         KeyRestore.Written result = keys.write(invocation, changes);
-        awaitControllers(confirmed);
+        awaitControllers(true);
         return result;
     }
 
@@ -123,8 +129,6 @@ record ObjectWriter(
         finishEarlier();
         KeyRestore.Written result = keys.write(invocation, changes);
         awaitControllers(false);
-        invocation.note(
-                "if you have not restarted kube-controller-manager since the deletion, restart it now, and then run this command again");
         return result;
     }
 

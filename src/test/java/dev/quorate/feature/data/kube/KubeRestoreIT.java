@@ -189,6 +189,7 @@ class KubeRestoreIT {
         prod.run("snapshot", "save", "--context", "prod");
         Instant time = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
         Waits.await("a later second").until(() -> Instant.now().isAfter(time.plusSeconds(1)));
+        prod.run("snapshot", "save", "--context", "prod"); // shows that nothing was written around that time
         deleteShop();
 
         Program.Result restored =
@@ -284,7 +285,13 @@ class KubeRestoreIT {
         assertThat(program().runCommand("kube restore -n shop --dry-run").errorText())
                 .contains("restart every kube-controller-manager before you continue");
 
-        var restore = CompletableFuture.supplyAsync(() -> program().runCommand("kube restore -n shop --yes"));
+        Program.Result unattended = program().runCommand("kube restore -n shop --yes");
+        assertThat(unattended.status()).isOne();
+        assertThat(unattended.errorText()).contains("--controllers-restarted");
+        assertThat(stored("/registry/secrets/shop/")).isEmpty();
+
+        var restore = CompletableFuture.supplyAsync(
+                () -> program().runCommand("kube restore -n shop --yes --controllers-restarted"));
         Waits.await("the objects")
                 .ignoreException(NoSuchElementException.class)
                 .until(() -> get("secrets/shop/db").version() == 1);
