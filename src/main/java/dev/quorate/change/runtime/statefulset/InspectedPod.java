@@ -55,6 +55,9 @@ final class InspectedPod implements Host {
     private @Nullable Boolean serving;
     private @Nullable Way way;
 
+    /** Why it is unknown whether the member serves. Its volume is then spared, and its files are reported as not inspected. */
+    private @Nullable OperatorException doubt;
+
     /** @param directories where the host has those of a helper pod, if elsewhere */
     private record Way(Supplier<Host> host, Map<Path, Path> directories) {}
 
@@ -91,7 +94,22 @@ final class InspectedPod implements Host {
         return !access.await(
                         SETTLING_TIME,
                         () -> !isInReadyMajority(name(), access.get(names).values(), names.size()))
-                && !RecentErrors.showUnfinishedStart(access.recentLog(START_ATTEMPT));
+                && !showsUnfinishedStart();
+    }
+
+    private boolean showsUnfinishedStart() throws InterruptedException {
+        try {
+            return RecentErrors.showUnfinishedStart(access.recentLog(START_ATTEMPT));
+        } catch (OperatorException e) {
+            doubt = OperatorException.of(
+                    ExitCode.ERROR,
+                    "it is not known whether %s is serving, because it does not respond: %s"
+                            .formatted(name(), e.failure().what()),
+                    Hint.fix("make sure that '%s' works, or scale the StatefulSet to 0"
+                                    .formatted(access.kubectl().line("logs", name())))
+                            .thenRepeat());
+            return false;
+        }
     }
 
     static boolean isInReadyMajority(String name, Collection<MemberPod> pods, int members) {
@@ -123,16 +141,15 @@ final class InspectedPod implements Host {
         return way;
     }
 
-    /** No plan has been shown yet, so nobody could have been warned of a mount that is known to do harm. */
+    /** No plan has been shown yet, so nobody could have been warned of a mount that may do harm. */
     private Way besideMember() throws InterruptedException {
+        if (doubt != null) {
+            throw doubt;
+        }
         if (sparing) {
             return inContainer();
         }
-        Optional<SelinuxLevel.Risk> risk = new SelinuxLevel(access, access.definition()).testedRisk();
-        if (risk.filter(SelinuxLevel.Risk::certain).isPresent()) {
-            throw HelperPod.denied(risk.get().what(), SelinuxLevel.Risk.REMEDY);
-        }
-        risk.ifPresent(possible -> CommandNotes.say("warning: " + possible.warning()));
+        new SelinuxLevel(access, access.definition()).requireSafeMount();
         return new Way(() -> helper, Map.of());
     }
 

@@ -57,13 +57,16 @@ record SelinuxLevel(PodAccess access, StatefulSetDefinition definition) {
         return Optional.of(new Risk(access.name(), node, false));
     }
 
-    /** Like {@link #risk}, but in doubt the node is asked, with a pod that mounts nothing. */
-    Optional<Risk> testedRisk() throws InterruptedException {
+    /** Refuses unless there is no {@link #risk}, or a pod that mounts nothing shows that the node has no SELinux. */
+    void requireSafeMount() throws InterruptedException {
         Optional<Risk> risk = risk();
-        Optional<Boolean> labeled = risk.isPresent() ? probe(access.get()) : Optional.empty();
-        return labeled.isEmpty()
-                ? risk
-                : risk.filter(_ -> labeled.get()).map(found -> new Risk(found.pod(), found.node(), true));
+        if (risk.isEmpty()) {
+            return;
+        }
+        Optional<Boolean> labeled = probe(access.get());
+        if (labeled.orElse(true)) {
+            throw HelperPod.denied(new Risk(risk.get().pod(), risk.get().node(), labeled.isPresent()).what(), Risk.REMEDY);
+        }
     }
 
     private boolean hasLevel(MemberPod pod) {
