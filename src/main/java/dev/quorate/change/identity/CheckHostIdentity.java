@@ -1,5 +1,6 @@
 package dev.quorate.change.identity;
 
+import org.jspecify.annotations.Nullable;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.base.failure.OperatorException;
@@ -30,6 +31,9 @@ public final class CheckHostIdentity implements CheckStep {
     private final Optional<Probe> cluster;
 
     private final Optional<ReusedAddress> reuse;
+
+    /** Why the data on the machine could not be read. */
+    private volatile @Nullable String unread;
 
     /** Asks the cluster, without the machine in question. */
     @FunctionalInterface
@@ -117,11 +121,9 @@ public final class CheckHostIdentity implements CheckStep {
     public StepState inspect() throws InterruptedException {
         try (var addresses = layout.host().ask(() -> HostAddresses.of(layout.host()))) {
             StepState ofAddress = reuse.isPresent() ? reuse.get().state() : StepState.done();
-            if (!(ofAddress instanceof StepState.Done accepted)) {
-                return ofAddress;
-            }
-            StepState state = judge(new HostIdentity(layout, addresses.get(), this::writer));
-            return state instanceof StepState.Done done ? StepState.done(done.found(), accepted.warnings()) : state;
+            return ofAddress instanceof StepState.Done
+                    ? judge(new HostIdentity(layout, addresses.get(), this::writer))
+                    : ofAddress;
         }
     }
 
@@ -138,6 +140,13 @@ public final class CheckHostIdentity implements CheckStep {
             return refusal(
                     data.get(), "stop etcd there and rename " + layout.node().dataDirectory());
         }
+        if (cluster.isPresent() && unread != null) {
+            return StepState.blocked(
+                    "it is not known whether the SSH host \"%s\" is the host of %s, because the data there cannot be read: %s"
+                            .formatted(member().sshHost(), layout.name(), unread),
+                    "check the setting \"host\" of %s in the cluster file. If it is the right machine, make %s readable, or rename it"
+                            .formatted(layout.name(), layout.node().data()));
+        }
         if (cluster.isPresent() && runsElsewhere(cluster.get())) {
             return refusal("does not run etcd, although the member responds", "run the member as its service");
         }
@@ -146,9 +155,10 @@ public final class CheckHostIdentity implements CheckStep {
 
     private Optional<Member> writer() throws InterruptedException {
         try {
+            unread = null;
             return layout.node().readIdentity().flatMap(StoredIdentity::ownEntry);
         } catch (OperatorException e) {
-            Tolerated.failure("read the data of " + layout.name(), e);
+            unread = e.failure().what();
             return Optional.empty();
         }
     }

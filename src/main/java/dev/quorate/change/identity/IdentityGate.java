@@ -1,5 +1,8 @@
 package dev.quorate.change.identity;
 
+import dev.quorate.base.failure.Hint;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.DestructiveStep;
 import dev.quorate.change.step.member.IfReachable;
@@ -31,11 +34,12 @@ public final class IdentityGate implements StepGate, PlanListener {
     private final OperationContext cluster;
     private final Set<NodeSpec> identified = ConcurrentHashMap.newKeySet();
 
-    private final Set<String> unknown = ConcurrentHashMap.newKeySet();
-    private final Consumer<String> warnings;
 
-    public IdentityGate(OperationContext cluster, Consumer<String> warnings) {
-        this.warnings = warnings;
+    public IdentityGate(OperationContext cluster, Consumer<String> unused) {
+        this(cluster);
+    }
+
+    public IdentityGate(OperationContext cluster) {
         this.cluster = cluster;
     }
 
@@ -50,29 +54,26 @@ public final class IdentityGate implements StepGate, PlanListener {
     public void before(Step step) throws InterruptedException {
         Optional<Node> affected = DestructiveStep.affectedBy(step)
                 .filter(node -> node.runtime().site().hasSshHosts());
-        Optional<NodeLayout> layout = affected.flatMap(this::layoutOf);
-        if (affected.isPresent()
-                && layout.isEmpty()
-                && unknown.add(affected.get().name())) {
-            warnings.accept(
-                    affected.get().name()
-                            + ": not checked whether SSH leads to the right machine, because the member is not in the cluster file");
-        }
-        if (layout.isEmpty() || identified.contains(layout.get().member())) {
+        if (affected.isEmpty()) {
             return;
         }
-        Step check = CheckHostIdentity.of(cluster, layout.get());
-        if (step.unwrapped() instanceof RemoveMember) {
-            check = new IfReachable(new IfReachable.Reach(layout.get().host()), check);
+        NodeLayout layout = layoutOf(affected.get())
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.ERROR,
+                        "%s is not in the cluster file, so Quorate cannot check that SSH leads to its machine"
+                                .formatted(affected.get().name()),
+                        Hint.fix("add the member to the cluster file").thenRepeat()));
+        if (identified.contains(layout.member())) {
+            return;
         }
-        StepState state = check.inspect();
-        if (state instanceof StepState.Blocked refusal) {
+        Step check = CheckHostIdentity.of(cluster, layout);
+        if (step.unwrapped() instanceof RemoveMember) {
+            check = new IfReachable(new IfReachable.Reach(layout.host()), check);
+        }
+        if (check.inspect() instanceof StepState.Blocked refusal) {
             throw refusal.failure();
         }
-        if (state instanceof StepState.Done done) {
-            done.warnings().forEach(warning -> warnings.accept(layout.get().name() + ": " + warning));
-        }
-        identified.add(layout.get().member());
+        identified.add(layout.member());
     }
 
     /** A member that moves has one name on two hosts. */

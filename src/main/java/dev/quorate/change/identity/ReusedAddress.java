@@ -52,11 +52,12 @@ public final class ReusedAddress {
                         .toList()));
     }
 
-    public boolean isFound() throws InterruptedException {
-        return state() instanceof StepState.Blocked;
+    /** Why the machine must be left alone; empty if it is known not to belong to another cluster. */
+    public Optional<String> doubt() throws InterruptedException {
+        return state() instanceof StepState.Blocked blocked ? Optional.of(blocked.reason()) : Optional.empty();
     }
 
-    /** Blocked if the address was reused; done with a warning if that is unknown. The steps of one plan share the answer. */
+    /** Blocked if the address was reused, or if that is unknown. The steps of one plan share the answer. */
     synchronized StepState state() throws InterruptedException {
         if (found == null) {
             found = inspect();
@@ -79,16 +80,18 @@ public final class ReusedAddress {
         }
     }
 
+    /** Data that has lost its cluster ID as well as its database is of no use to any cluster. */
     private StepState judge(DataDirectory data) {
-        if (data.database().isEmpty() && !isOurs(data.clusterId())) {
-            return unchecked("the member list in its database cannot be read");
+        if (data.database().isEmpty() && data.clusterId() != 0 && !isOurs(data.clusterId())) {
+            return unchecked("it has another cluster ID, and the member list in its database cannot be read");
         }
-        return isShownBy(data) ? refusal() : StepState.done();
+        return isShownBy(data)
+                ? refusal("has a member of another cluster in " + node.dataDirectory())
+                : StepState.done();
     }
 
-    private static StepState unchecked(String why) {
-        return StepState.done(
-                "not checked", List.of("not checked whether the data on this host belongs to another cluster: " + why));
+    private StepState unchecked(String why) {
+        return refusal("may have a member of another cluster in %s: %s".formatted(node.dataDirectory(), why));
     }
 
     boolean isShownBy(DataDirectory data) {
@@ -112,10 +115,9 @@ public final class ReusedAddress {
                 .isPresent();
     }
 
-    private StepState refusal() {
+    private StepState refusal(String finding) {
         return StepState.blocked(
-                "the machine at the address of %s has a member of another cluster in %s"
-                        .formatted(node.name(), node.dataDirectory()),
+                "the machine at the address of %s %s".formatted(node.name(), finding),
                 "if the address was given away, run 'member replace %s --host ADDRESS'. If it is the right machine, stop etcd there and rename that directory"
                         .formatted(node.name()));
     }

@@ -67,7 +67,7 @@ public record LeaveStages(
      */
     public List<Stage> leavingTheHost(UnfinishedOperation operation) {
         ReusedAddress reuse = ReusedAddress.of(cluster, leaving);
-        Reach reach = new Reach(leaving.host(), reuse::isFound);
+        Reach reach = new Reach(leaving.host(), reuse::doubt);
         return Stage.sequence(
                 leave(reach, reuse),
                 List.of(Stage.of(

@@ -172,7 +172,7 @@ class CheckHostIdentityTest {
     }
 
     @Test
-    void readsTheDataOnceAndSaysSoIfItCannot() throws InterruptedException {
+    void readsTheDataOnceAndRefusesIfItCannot() throws InterruptedException {
         var trial = new GuardTrial();
         var readings = new AtomicInteger();
         trial.withData(() -> {
@@ -182,25 +182,37 @@ class CheckHostIdentityTest {
         var record = new ClusterRecord(7, "token", Instant.EPOCH, Instant.EPOCH, 1, Map.of(), List.of(), List.of());
         var reuse = new ReusedAddress(trial.node(), Optional.of(record), List.of());
 
-        assertThat(reuse.isFound()).isFalse();
-        assertThat(new CheckHostIdentity(layout(FILE), Optional.empty(), Optional.of(reuse)).inspect())
-                .isEqualTo(
-                        StepState.done(
-                                "has the member's address",
-                                List.of(
-                                        "not checked whether the data on this host belongs to another cluster: reading 1 failed")));
+        var check = new CheckHostIdentity(layout(FILE), Optional.empty(), Optional.of(reuse));
+
+        assertThat(List.of(check.inspect(), check.inspect()))
+                .allSatisfy(state -> assertThat(state)
+                        .isInstanceOfSatisfying(
+                                StepState.Blocked.class,
+                                blocked -> assertThat(blocked.reason()).contains("another cluster", "reading 1 failed")));
     }
 
     @Test
-    void theGateSaysOnceThatItCannotIdentifyAnUnlistedMember(@TempDir Path home) throws InterruptedException {
-        List<String> warnings = new ArrayList<>();
-        var gate = new IdentityGate(context(home, FILE.replace("etcd1", "other"), host), warnings::add);
-        var purge = new PurgeData(TestNode.adopted(host));
+    void aMachineWithoutTheAddressIsRefusedIfItsDataCannotBeRead() throws InterruptedException {
+        var trial = new GuardTrial();
+        trial.withData(() -> {
+            throw OperatorException.of(ExitCode.IO, "cannot read the log");
+        });
+        trial.machine().answering(HostAddresses.SCRIPT.reads().line(), "10.9.9.9 any");
+        NodeLayout known = layout(BEHIND_NAT);
+        var layout = new NodeLayout(known.spec(), known.member(), trial.host(), MemberSettings.State.NEW, true);
 
-        gate.before(purge);
-        gate.before(purge);
+        assertThat(new CheckHostIdentity(layout, Optional.of(List::of), Optional.empty()).inspect())
+                .isInstanceOfSatisfying(
+                        StepState.Blocked.class,
+                        blocked -> assertThat(blocked.reason()).contains("cannot read the log"));
+    }
 
-        assertThat(warnings).singleElement().asString().startsWith("etcd1: not checked");
+    @Test
+    void theGateRefusesAMemberThatItCannotIdentify(@TempDir Path home) {
+        var gate = new IdentityGate(context(home, FILE.replace("etcd1", "other"), host));
+
+        assertThatThrownBy(() -> gate.before(new PurgeData(TestNode.adopted(host))))
+                .hasMessageContaining("etcd1 is not in the cluster file");
     }
 
     @Test
@@ -232,7 +244,7 @@ class CheckHostIdentityTest {
             trial.machine().answering(HostAddresses.SCRIPT.reads().line(), "192.0.2.1");
 
             assertThatThrownBy(() -> runner.run(
-                            removal, PlanListener.NONE, PlanQuestions.NONE, new IdentityGate(context, _ -> {})))
+                            removal, PlanListener.NONE, PlanQuestions.NONE, new IdentityGate(context)))
                     .hasMessageContaining("has the address of etcd1");
         }
         assertThat(members.changes()).isEmpty();

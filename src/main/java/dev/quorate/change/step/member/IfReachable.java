@@ -1,5 +1,7 @@
 package dev.quorate.change.step.member;
 
+import java.util.Optional;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -19,22 +21,22 @@ public record IfReachable(Reach reach, Step wrapped) implements ForwardingStep {
     public static final class Reach {
 
         private final Host host;
-        private final Polling.Condition givenAway;
+        private final Pending.Work<Optional<String>> givenAway;
         private @Nullable Boolean answer;
-        private volatile boolean foreign;
+        private volatile Optional<String> foreign = Optional.empty();
 
         public Reach(Host host) {
-            this(host, () -> false);
+            this(host, Optional::empty);
         }
 
-        /** @param givenAway whether another cluster has the host's address now, so that the host counts as gone */
-        public Reach(Host host, Polling.Condition givenAway) {
+        /** @param givenAway why another cluster may have the host's address now, so that the host counts as gone */
+        public Reach(Host host, Pending.Work<Optional<String>> givenAway) {
             this.host = host;
             this.givenAway = givenAway;
         }
 
         private String reason() {
-            return foreign ? "another cluster has the address of " + host.name() : host.name() + " is not responding";
+            return foreign.orElse(host.name() + " is not responding");
         }
 
         private synchronized boolean present() throws InterruptedException {
@@ -47,8 +49,8 @@ public record IfReachable(Reach reach, Step wrapped) implements ForwardingStep {
         private boolean asked() throws InterruptedException {
             try {
                 new ReachHost(host).inspect();
-                foreign = givenAway.holds();
-                return !foreign;
+                foreign = givenAway.run();
+                return foreign.isEmpty();
             } catch (OperatorException e) {
                 if (e.failure().exitCode() != ExitCode.BAD_CONNECTION
                         || e.failure().refusal().sparesVolume()) {
