@@ -1,6 +1,5 @@
 package dev.quorate.change.identity;
 
-import org.jspecify.annotations.Nullable;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.base.failure.OperatorException;
@@ -21,6 +20,7 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.MemberState;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Refuses if SSH leads to another machine than that of the member; see {@link HostIdentity}. */
 public final class CheckHostIdentity implements CheckStep {

@@ -1,7 +1,7 @@
 package dev.quorate.change.identity;
 
-import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.DestructiveStep;
@@ -33,7 +33,6 @@ public final class IdentityGate implements StepGate, PlanListener {
 
     private final OperationContext cluster;
     private final Set<NodeSpec> identified = ConcurrentHashMap.newKeySet();
-
 
     public IdentityGate(OperationContext cluster, Consumer<String> unused) {
         this(cluster);

@@ -2,6 +2,7 @@ package dev.quorate.change.recovery;
 
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
@@ -15,6 +16,7 @@ import dev.quorate.session.health.ProbeResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Refuses to recover a cluster without members that still have a quorum: clients would use two clusters with different data.
@@ -41,10 +43,14 @@ record CheckExcludedMembers(RunningCluster others, Set<String> names, int quorum
         try (EtcdClient client = others.connect()) {
             return judge(ClusterProbe.probe(client, LIMIT), client);
         } catch (OperatorException e) {
-            return StepState.done(
-                    "not checked",
-                    List.of("could not check whether the excluded members are still running; make sure that they are"
-                            + " stopped: " + e.failure().what()));
+            return names.size() < quorum
+                    ? StepState.done("they are too few for a quorum")
+                    : StepState.blocked(
+                            "it is not known whether the excluded members %s are still serving requests: %s"
+                                    .formatted(
+                                            String.join(", ", new TreeSet<>(names)),
+                                            e.failure().what()),
+                            Hint.fix("fix that error on this machine").thenRepeat());
         }
     }
 

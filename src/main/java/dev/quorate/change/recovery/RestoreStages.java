@@ -12,6 +12,7 @@ import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.HostPreparation;
 import dev.quorate.change.step.host.PrepareLogDirectory;
 import dev.quorate.change.step.member.DeletedDatabases;
+import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.identity.ExcludedMember;
@@ -207,7 +208,12 @@ final class RestoreStages {
                         stages.importAuthority()),
                 preparation.here(),
                 preparation.onHostsForRepair(),
-                cluster.inspectedTogether(List.of(prepareLogs(), stages.preventEmptyStart())));
+                cluster.inspectedTogether(List.of(prepareLogs(), preventEmptyStart())));
+    }
+
+    private Stage preventEmptyStart() {
+        return Stage.parallel(
+                cluster.current(), member -> new PreventEmptyStart(member, PreventEmptyStart.Purpose.REPAIR));
     }
 
     private Stage findClients() {

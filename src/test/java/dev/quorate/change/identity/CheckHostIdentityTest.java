@@ -41,7 +41,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -188,7 +187,8 @@ class CheckHostIdentityTest {
                 .allSatisfy(state -> assertThat(state)
                         .isInstanceOfSatisfying(
                                 StepState.Blocked.class,
-                                blocked -> assertThat(blocked.reason()).contains("another cluster", "reading 1 failed")));
+                                blocked ->
+                                        assertThat(blocked.reason()).contains("another cluster", "reading 1 failed")));
     }
 
     @Test
@@ -243,8 +243,8 @@ class CheckHostIdentityTest {
                     .requireClear();
             trial.machine().answering(HostAddresses.SCRIPT.reads().line(), "192.0.2.1");
 
-            assertThatThrownBy(() -> runner.run(
-                            removal, PlanListener.NONE, PlanQuestions.NONE, new IdentityGate(context)))
+            assertThatThrownBy(
+                            () -> runner.run(removal, PlanListener.NONE, PlanQuestions.NONE, new IdentityGate(context)))
                     .hasMessageContaining("has the address of etcd1");
         }
         assertThat(members.changes()).isEmpty();

@@ -63,7 +63,7 @@ class CheckExcludedMembersTest {
     }
 
     @Test
-    void doesNotClaimThatMembersAreStoppedIfItCannotAskThem() throws Exception {
+    void refusesIfItCannotAskMembersThatWouldHaveAQuorum() throws Exception {
         RunningCluster standard = step().others();
         RunningCluster unreadable = new RunningCluster(
                 "test",
@@ -75,11 +75,10 @@ class CheckExcludedMembersTest {
 
         assertThat(new CheckExcludedMembers(unreadable, Set.of("b", "c"), 2).inspect())
                 .isInstanceOfSatisfying(
-                        StepState.Done.class,
-                        done -> assertThat(done.warnings())
-                                .singleElement()
-                                .asString()
-                                .contains("could not check", "ca.crt"));
+                        StepState.Blocked.class,
+                        blocked -> assertThat(blocked.reason()).contains("b, c", "ca.crt"));
+        assertThat(new CheckExcludedMembers(unreadable, Set.of("b"), 2).inspect())
+                .isInstanceOf(StepState.Done.class);
     }
 
     @Test

@@ -17,7 +17,6 @@ import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
-import dev.quorate.base.job.CommandNotes;
 import dev.quorate.cluster.log.RecentErrors;
 import dev.quorate.cluster.statefulset.MemberPod;
 import dev.quorate.cluster.statefulset.StatefulSetDefinition;

@@ -65,7 +65,8 @@ record SelinuxLevel(PodAccess access, StatefulSetDefinition definition) {
         }
         Optional<Boolean> labeled = probe(access.get());
         if (labeled.orElse(true)) {
-            throw HelperPod.denied(new Risk(risk.get().pod(), risk.get().node(), labeled.isPresent()).what(), Risk.REMEDY);
+            throw HelperPod.denied(
+                    new Risk(risk.get().pod(), risk.get().node(), labeled.isPresent()).what(), Risk.REMEDY);
         }
     }
 

@@ -1,15 +1,14 @@
 package dev.quorate.change.step.member;
 
-import java.util.Optional;
-import dev.quorate.base.concurrent.Pending;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.time.Polling;
 import dev.quorate.change.step.host.ReachHost;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A step on a host that may be gone for good. It is skipped if the host is unreachable, since no later step depends on it. */

@@ -62,7 +62,7 @@ public record MemberOnHost(NodeLayout layout) {
                 .filter(Path::isAbsolute)
                 .filter(path -> known().noneMatch(each -> each.dataDirectory().equals(path)));
         return configured.isPresent()
-                        && revision(configured.get()).orElse(0L) > 1
+                        && revision(configured.get()).orElse(Long.MAX_VALUE) > 1
                         && !new HostQueries(node.host()).isSameFile(configured.get(), node.dataDirectory())
                 ? Optional.of(directories("is configured with", configured.get()))
                 : Optional.empty();
@@ -124,13 +124,16 @@ public record MemberOnHost(NodeLayout layout) {
     }
 
     private String content(Path directory) throws InterruptedException {
-        return revision(directory).map(revision -> "revision " + revision).orElse("no readable data");
+        return revision(directory)
+                .filter(revision -> revision > 0)
+                .map(revision -> "revision " + revision)
+                .orElse("no readable data");
     }
 
+    /** Empty if it cannot be read, and 0 if it has no data. */
     private Optional<Long> revision(Path directory) throws InterruptedException {
         try {
-            return Optional.of(DataDirectories.on(layout.host()).revision(directory))
-                    .filter(revision -> revision > 0);
+            return Optional.of(DataDirectories.on(layout.host()).revision(directory));
         } catch (OperatorException _) {
             return Optional.empty();
         }

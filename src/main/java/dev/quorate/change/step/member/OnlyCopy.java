@@ -1,6 +1,7 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.backup.salvage.LogReplay;
@@ -11,6 +12,7 @@ import dev.quorate.cluster.log.LogReason;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.store.Integrity;
 import dev.quorate.kernel.plan.Change;
@@ -22,35 +24,47 @@ import java.util.Optional;
  * What must happen before the only member of a cluster is started. etcd takes every page that its tree does not reach for free, so a
  * start on a damaged database overwrites keys that could have been saved.
  *
- * @param warning that its data is started without a check
+ * @param warning that its data was not checked yet
  * @param backup where its files are copied to first
+ * @param toCheck the member, if there is no room for a copy. Its whole database is then checked, which is too slow for a preview.
  */
-record OnlyCopy(Optional<StepState.Blocked> refusal, Optional<String> warning, Optional<MemberStorage> backup) {
+record OnlyCopy(
+        Optional<StepState.Blocked> refusal,
+        Optional<String> warning,
+        Optional<MemberStorage> backup,
+        Optional<Node> toCheck) {
 
-    static final OnlyCopy SAFE = new OnlyCopy(Optional.empty(), Optional.empty(), Optional.empty());
+    static final OnlyCopy SAFE = new OnlyCopy(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     static OnlyCopy of(Node node, State state, String cluster) throws InterruptedException {
         Optional<DataDirectory> data;
         try {
-            data = MemberData.of(node);
-        } catch (OperatorException e) { // data that cannot be read must not keep a member down
-            return warning("its database was neither checked nor copied: "
-                    + e.failure().what());
+            data = OnDemandHost.unlessSpared(() -> MemberData.of(node));
+        } catch (OperatorException e) {
+            return refused(StoppedData.unreadable(node, cluster, e));
         }
         if (data.isEmpty() || data.get().voters() > 1) {
             return SAFE;
         }
         if (!data.get().startable()) {
-            var refusal = new StepState.Blocked(
-                    "%s has the only copy of the data, and %s; a start could overwrite keys that can still be saved"
-                            .formatted(node.name(), data.get().damage().orElseThrow()),
-                    Hint.diagnose("run 'recover %s' to see how to save them".formatted(cluster)));
-            return new OnlyCopy(Optional.of(refusal), Optional.empty(), Optional.empty());
+            return refused(damaged(
+                    node, data.get(), Hint.diagnose("run 'recover %s' to see how to save them".formatted(cluster))));
         }
         return data.get().integrity() instanceof Integrity.NotChecked(String reason)
                         && !stoppedCleanly(node, state, data.get())
                 ? unchecked(node, data.get(), reason)
                 : SAFE;
+    }
+
+    private static StepState.Blocked damaged(Node node, DataDirectory data, Hint hint) {
+        return new StepState.Blocked(
+                "%s has the only copy of the data, and %s; a start could overwrite keys that can still be saved"
+                        .formatted(node.name(), data.damage().orElseThrow()),
+                hint);
+    }
+
+    private static OnlyCopy refused(StepState.Blocked refusal) {
+        return new OnlyCopy(Optional.of(refusal), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** After a power cut, the service is merely stopped, and its log may be gone. A clean stop leaves no entry undecided. */
@@ -66,14 +80,13 @@ record OnlyCopy(Optional<StepState.Blocked> refusal, Optional<String> warning, O
         MemberStorage storage =
                 MemberStorage.of(node, "unchecked-" + data.lastIndex()).getFirst();
         if (node.files().exists(storage.parked())) {
-            return warning(doubt + "; its files were already copied to " + storage.parked());
+            String copied = doubt + "; its files were already copied to " + storage.parked();
+            return new OnlyCopy(Optional.empty(), Optional.of(copied), Optional.empty(), Optional.empty());
         }
         long needed = megabytes(node) + NodeLayout.MEGABYTES_OF_DATA;
-        long free = CheckRoomToJoin.freeMegabytes(node);
-        return free < needed
-                ? warning("%s; there is no room for a copy of its files (%d MB are free, %d MB are needed)"
-                        .formatted(doubt, free, needed))
-                : new OnlyCopy(Optional.empty(), Optional.of(doubt), Optional.of(storage));
+        return CheckRoomToJoin.freeMegabytes(node) < needed
+                ? new OnlyCopy(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(node))
+                : new OnlyCopy(Optional.empty(), Optional.of(doubt), Optional.of(storage), Optional.empty());
     }
 
     private static long megabytes(Node node) throws InterruptedException {
@@ -84,20 +97,22 @@ record OnlyCopy(Optional<StepState.Blocked> refusal, Optional<String> warning, O
                 >> 10;
     }
 
-    private static OnlyCopy warning(String text) {
-        return new OnlyCopy(Optional.empty(), Optional.of(text), Optional.empty());
-    }
-
     /** The state of a step that would otherwise only say {@code why}. */
     StepState needed(String why) {
         List<Change> changes = backup.stream()
                 .<Change>map(to -> new Change.KeepingChange("copy its files to " + to.parked(), "data", to.parked()))
                 .toList();
-        return new StepState.Needed(why + warning.map("; "::concat).orElse(""), changes);
+        String check = toCheck.isPresent()
+                ? "; it did not stop cleanly, and there is no room for a copy of its files, so its whole database is checked first"
+                : "";
+        return new StepState.Needed(why + warning.map("; "::concat).orElse(check), changes);
     }
 
     /** An unfinished copy never has the final name. */
     void keep() throws InterruptedException {
+        if (toCheck.isPresent()) {
+            requireUndamaged(toCheck.get());
+        }
         if (backup.isEmpty()) {
             return;
         }
@@ -109,6 +124,18 @@ record OnlyCopy(Optional<StepState.Blocked> refusal, Optional<String> warning, O
                         .within(LogReplay.TIMEOUT))
                 .orThrow();
         host.files().rename(storage.copied(), storage.parked());
+    }
+
+    /** A diagnosis skips so large a database, so the hint names the salvage itself. */
+    private static void requireUndamaged(Node node) throws InterruptedException {
+        Optional<DataDirectory> data = DataDirectories.on(node.host())
+                .examine(node.dataDirectory(), node.logDirectory(), Long.MAX_VALUE)
+                .filter(found -> !found.startable());
+        if (data.isPresent()) {
+            Hint salvage = Hint.fix("copy " + node.dataDirectory() + " from its host to this machine, run"
+                    + " 'snapshot copy DIRECTORY rescued.db --salvage', and then 'recover restore rescued.db'");
+            throw damaged(node, data.get(), salvage).failure();
+        }
     }
 
     /** What to tell the operator after the start of {@code member}. */

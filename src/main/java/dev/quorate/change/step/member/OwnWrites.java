@@ -5,10 +5,11 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.membership.MemberIdentity;
-import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.StepState;
@@ -32,7 +33,7 @@ public enum OwnWrites {
     /** The flag of {@code recover member} for {@link #DISCARD}. */
     public static final String FLAG = "discard-writes";
 
-    /** Empty unless {@code leaving} is known to be ahead of the majority. */
+    /** Empty unless {@code leaving} is ahead of the majority, or its files cannot be read. */
     Optional<StepState.Blocked> refusal(MemberIdentity leaving, ClusterState state, RunningCluster others)
             throws InterruptedException {
         Optional<MemberState> member = state.members().stream()
@@ -42,10 +43,12 @@ public enum OwnWrites {
             return Optional.empty();
         }
         try (EtcdClient client = others.connect()) {
-            Optional<Lead> lead = member.get().healthy()
-                    ? ofServing(member.get(), state, client)
-                    : ofFiles(leaving.managed().filter(_ -> this == KEEP), client);
-            return lead.map(found -> found.refusal(leaving, others.name()));
+            if (member.get().healthy()) {
+                return ofServing(member.get(), state, client).map(lead -> lead.refusal(leaving, others.name()));
+            }
+            return this == KEEP && leaving.managed().isPresent()
+                    ? refusalOfFiles(leaving, state, client, others.name())
+                    : Optional.empty();
         }
     }
 
@@ -85,18 +88,38 @@ public enum OwnWrites {
                 .filter(lead -> lead.own() > lead.majority());
     }
 
-    /** The files are read first, because the member may still be applying writes. Unreadable data must not prevent a repair. */
-    private static Optional<Lead> ofFiles(Optional<Node> node, EtcdClient client) throws InterruptedException {
+    private static Optional<StepState.Blocked> refusalOfFiles(
+            MemberIdentity leaving, ClusterState state, EtcdClient client, String cluster) throws InterruptedException {
+        Optional<DataDirectory> data;
         try {
-            Optional<DataDirectory> data = node.isPresent() ? node.get().readData() : Optional.empty();
-            if (data.filter(found -> found.startable() && found.voters() > 1).isEmpty()) {
-                return Optional.empty();
-            }
-            ResponseHeader now = client.keys().range(RangeRequest.HEALTH).header();
-            return data.filter(found -> found.clusterId() == now.clusterId() && found.revision() > now.revision())
-                    .map(found -> new Lead(found.revision(), now.revision()));
-        } catch (OperatorException _) {
-            return Optional.empty();
+            data = OnDemandHost.unlessSpared(leaving.managed().orElseThrow()::readData);
+        } catch (OperatorException e) {
+            return Optional.of(new StepState.Blocked(
+                    "%s may have writes that the majority lacks, and its data cannot be read: %s"
+                            .formatted(leaving.name(), e.failure().what()),
+                    "make the member's files readable on its host; to rebuild it without this check, run 'recover member %s %s --%s'"
+                            .formatted(ShellCommand.quote(leaving.name()), cluster, FLAG)));
+        }
+        ResponseHeader leader =
+                state.leader().flatMap(MemberState::status).orElseThrow().header();
+        return data.filter(found -> found.startable() && found.voters() > 1 && found.clusterId() == leader.clusterId())
+                .map(found -> new Lead(found.revision(), revisionOfMajority(found, leader, client)))
+                .filter(lead -> lead.own() > lead.majority())
+                .map(lead -> lead.refusal(leaving, cluster));
+    }
+
+    /**
+     * The revision to compare {@code data} with. The status of the {@code leader} was read before it, so a lower revision is confirmed
+     * by a read. It stands if that read is refused, as without a login or during an alarm.
+     */
+    static long revisionOfMajority(DataDirectory data, ResponseHeader leader, EtcdClient client) {
+        try {
+            return data.revision() <= leader.revision()
+                    ? leader.revision()
+                    : client.keys().range(RangeRequest.HEALTH).header().revision();
+        } catch (OperatorException e) {
+            Tolerated.failure("confirm the revision of the leader", e);
+            return leader.revision();
         }
     }
 }

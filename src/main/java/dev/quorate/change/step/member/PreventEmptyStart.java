@@ -2,6 +2,9 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.OnDemandHost;
+import dev.quorate.base.failure.Hint;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.data.OpenFiles;
 import dev.quorate.cluster.definition.StartGuard;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
@@ -22,15 +25,24 @@ public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
     private final NodeLayout layout;
     private final Node node;
 
-    private final boolean required;
+    private final Purpose purpose;
 
-    public PreventEmptyStart(NodeLayout layout) {
-        this(layout, false);
+    /** What happens to a member that cannot get the guard. A failure to write it always ends the plan. */
+    public enum Purpose {
+        /** {@code cluster guard}: the member is refused. */
+        GUARD,
+        /** {@code cluster up}: it is refused, unless it runs without its WAL in place. */
+        APPLY,
+        /** A join or a recovery: a host with read-only units can never have the drop-in, and must still be repaired. */
+        REPAIR
     }
 
-    /** @param required whether a member that cannot get the guard is refused rather than skipped */
-    public PreventEmptyStart(NodeLayout layout, boolean required) {
-        this.required = required;
+    public PreventEmptyStart(NodeLayout layout) {
+        this(layout, Purpose.APPLY);
+    }
+
+    public PreventEmptyStart(NodeLayout layout, Purpose purpose) {
+        this.purpose = purpose;
         this.layout = layout;
         this.node = layout.node();
     }
@@ -58,9 +70,9 @@ public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
         if (!found.hasLog() && !node.joined()) {
             return StepState.unknownUntil(StartMember.TITLE, "the member has no WAL in " + node.logDirectory());
         }
-        if (new StartGuard(node).wouldRefuse(found)) {
+        if (new StartGuard(node).wouldRefuse(found) && !isRepairedAfterDeletion()) {
             String reason = "the member is running and has no write-ahead log in " + node.logDirectory();
-            return required
+            return purpose == Purpose.GUARD
                     ? StepState.blocked(
                             reason,
                             "run 'cluster drift' to see whether the cluster file has the member's directories, and 'recover' if its data was deleted")
@@ -71,11 +83,21 @@ public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
         if (found.lacksDropIn()) {
             Path dropIn = new StartGuard(node).dropIn();
             if (new HostQueries(node.host()).isReadOnly(dropIn)) {
-                return StepState.blocked(
+                String reason =
                         "the member can start without its data, and %s cannot be written because its directory is read-only"
-                                .formatted(dropIn),
+                                .formatted(dropIn);
+                String remedy =
                         "set initial-cluster-state to existing with the tool that manages the unit, so that the member"
-                                + " cannot create an empty cluster; or make the directory writable");
+                                + " cannot create an empty cluster; or make the directory writable";
+                return switch (purpose) {
+                    case GUARD -> StepState.blocked(reason, remedy);
+                    case APPLY ->
+                        StepState.blocked(
+                                reason,
+                                "make the directory writable; to start stopped members without that, run 'cluster up %s --start-only'"
+                                        .formatted(layout.spec().name()));
+                    case REPAIR -> StepState.done("not possible", List.of(reason + "; " + remedy));
+                };
             }
             changes.add("write " + dropIn);
         }
@@ -84,8 +106,19 @@ public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
                 : StepState.needed("the member can start without its data", changes);
     }
 
+    /** The next start of such a member must be refused until the repair has given it data. */
+    private boolean isRepairedAfterDeletion() throws InterruptedException {
+        return purpose == Purpose.REPAIR && OpenFiles.of(node).mayHaveDeletedData();
+    }
+
     @Override
     protected void change(StartGuard.Presence found) throws InterruptedException {
-        new StartGuard(node).set(found);
+        try {
+            new StartGuard(node).set(found);
+        } catch (OperatorException e) {
+            throw e.describedAs(e.failure()
+                    .withHint(Hint.fix("fix that error on the host, so that the member cannot start without its data")
+                            .thenRepeat()));
+        }
     }
 }

@@ -158,12 +158,17 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         }
         notCompared.clear();
         var data = new StoppedData(node, cluster.get(), RunningCluster.PROBE_TIMEOUT, notCompared::add);
-        Optional<StepState.Blocked> byLog = isAlone() ? Optional.empty() : data.refusalOfShortLog();
+        Optional<StepState.Blocked> unreadable = data.refusalOfUnreadable();
+        if (unreadable.isPresent()) {
+            return unreadable;
+        }
+        Optional<StepState.Blocked> byLog =
+                isAlone() ? Optional.empty() : OnDemandHost.unlessSpared(new LogGuard(node)::refusalIfShort);
         Optional<StepState.Blocked> byData = data.refusal().or(() -> byLog);
         if (byData.isEmpty() && !isAlone()) {
             byData = data.refusalOfCopy();
         }
-        return byData.isPresent() ? byData : OnDemandHost.unlessSpared(() -> data.refusalAmong(peers));
+        return byData.isPresent() ? byData : data.refusalAmong(peers);
     }
 
     /** With others, it would form the old cluster again. A fenced host has the record of the recovery itself. */

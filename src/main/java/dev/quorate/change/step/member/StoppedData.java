@@ -3,10 +3,12 @@ package dev.quorate.change.step.member;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Quorum;
-import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.remote.OnDemandHost;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
@@ -27,10 +29,10 @@ import java.util.function.Consumer;
 
 /**
  * Compares the data of a stopped member with its running cluster. If it has a higher revision, the others have lost their data and
- * started empty, and their leader could overwrite the only copy.
+ * started empty, and their leader could overwrite the only copy. A comparison that cannot be made refuses the start.
  *
  * @param deadline for the members to answer
- * @param unchecked is told of a comparison that could not be made, which does not keep the member down
+ * @param unchecked is told of a silent minority. That cannot be a refusal: members that wait for the vote of this one are silent too.
  */
 record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consumer<String> unchecked) {
     private static final Duration TO_ACCEPT = Duration.ofSeconds(2);
@@ -48,50 +50,88 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consume
             }
             return switch (ClusterProbe.probe(client, deadline)) {
                 case ClusterState state -> isLedWithoutIt(state) ? refusalOfData(client, state) : Optional.empty();
-                case ProbeResult.Nothing nothing ->
-                    isMajority(
-                                    EndpointQuery.slowButListening(client, nothing.replies())
-                                            .size(),
-                                    client)
-                            ? Optional.of(undecided())
-                            : Optional.empty();
+                case ProbeResult.Nothing nothing -> refusalOfUnanswered(client, nothing);
             };
         }
     }
 
-    /** Like {@link LogGuard#refusalIfShort}, but a log that cannot be read does not keep the member down. */
-    Optional<StepState.Blocked> refusalOfShortLog() throws InterruptedException {
+    /** The other comparisons need its data, so this one comes first. */
+    Optional<StepState.Blocked> refusalOfUnreadable() throws InterruptedException {
         try {
-            return new LogGuard(node).refusalIfShort();
-        } catch (OperatorException e) {
-            if (!e.failure().refusal().sparesVolume()) {
-                unchecked.accept("not checked whether the write-ahead log of %s is complete: %s"
-                        .formatted(node.name(), e.failure().what()));
-            }
+            dataOf(node);
             return Optional.empty();
+        } catch (OperatorException e) {
+            return Optional.of(unreadable(node, cluster.name(), e));
         }
     }
 
-    /** Compares it with the files of {@code peers}, which need not run. Empty if the member may start. */
-    Optional<StepState.Blocked> refusalAmong(List<Node> peers) throws InterruptedException {
-        Optional<DataDirectory> own = peers.isEmpty() ? Optional.empty() : readable(node);
+    static StepState.Blocked unreadable(Node node, String cluster, OperatorException cause) {
+        return new StepState.Blocked(
+                "the data of %s cannot be checked, so it is not safe to start the member: %s"
+                        .formatted(node.name(), cause.failure().what()),
+                Hint.fix("make the member's files readable on its host")
+                        .plus("; ", "if they are lost, rename " + node.data())
+                        .plus(", then ", Hint.diagnose("run 'recover %s'".formatted(cluster))));
+    }
+
+    /** Empty if it has none, or if a preview spares its volume. */
+    private static Optional<DataDirectory> dataOf(Node member) throws InterruptedException {
+        return OnDemandHost.unlessSpared(member::readData);
+    }
+
+    /** Members that run, but refuse this machine, are compared by their files. */
+    private Optional<StepState.Blocked> refusalOfUnanswered(EtcdClient client, ProbeResult.Nothing nothing)
+            throws InterruptedException {
+        if (isMajority(EndpointQuery.slowButListening(client, nothing.replies()).size(), client)) {
+            return Optional.of(undecided());
+        }
+        List<Failure> refusals = nothing.failedHandshakes(client);
+        Optional<DataDirectory> own = isMajority(refusals.size(), client) ? dataOf(node) : Optional.empty();
         if (own.isEmpty()) {
             return Optional.empty();
         }
-        List<DataDirectory> others = new ArrayList<>();
-        for (Node peer : peers) {
-            readable(peer).ifPresent(others::add);
+        List<Node> peers = own.get().database().stream()
+                .flatMap(database -> database.cluster().members().stream())
+                .flatMap(member -> cluster.nodes().apply(member.name()).stream())
+                .filter(peer -> !peer.name().equals(node.name()))
+                .toList();
+        List<Optional<DataDirectory>> read = readable(peers);
+        if (peers.size() - read.size() > own.get().voters() / 2) {
+            return Optional.of(new StepState.Blocked(
+                    "the data of %s cannot be compared with that of the running majority, whose files cannot be read: %s"
+                            .formatted(node.name(), refusals.getFirst().what()),
+                    Hint.fix("fix the connection to the other members or to their hosts")
+                            .thenRepeat()));
         }
-        return own.get().isAheadOfMajority(others) ? Optional.of(ahead()) : Optional.empty();
+        return refusalAmong(own.get(), read);
     }
 
-    /** Data that cannot be read must not keep a member down. */
-    private static Optional<DataDirectory> readable(Node member) throws InterruptedException {
-        try {
-            return member.readData();
-        } catch (OperatorException _) {
-            return Optional.empty();
+    /**
+     * Compares it with the files of {@code peers}, which need not run. Empty if the member may start. A peer that cannot be read is
+     * skipped: its host may be gone, and Quorate does not start it either.
+     */
+    Optional<StepState.Blocked> refusalAmong(List<Node> peers) throws InterruptedException {
+        Optional<DataDirectory> own = peers.isEmpty() ? Optional.empty() : dataOf(node);
+        return own.isEmpty() ? Optional.empty() : refusalAmong(own.get(), readable(peers));
+    }
+
+    private Optional<StepState.Blocked> refusalAmong(DataDirectory own, List<Optional<DataDirectory>> others) {
+        return own.isAheadOfMajority(others.stream().flatMap(Optional::stream).toList())
+                ? Optional.of(ahead())
+                : Optional.empty();
+    }
+
+    /** One for each of {@code members} that can be read. */
+    private static List<Optional<DataDirectory>> readable(List<Node> members) throws InterruptedException {
+        List<Optional<DataDirectory>> found = new ArrayList<>();
+        for (Node member : members) {
+            try {
+                found.add(dataOf(member));
+            } catch (OperatorException e) {
+                Tolerated.failure("read the data of " + member.name(), e);
+            }
         }
+        return found;
     }
 
     private static List<Endpoint> listening(EtcdClient client) throws InterruptedException {
@@ -105,23 +145,16 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consume
         Duration brief = Collections.min(List.of(deadline, TO_ACCEPT)).plus(client.distanceAllowance());
         List<RecoveredCluster> answers = RecoveredCluster.at(client, listening, brief);
         if (answers.size() < listening.size() && answers.stream().noneMatch(RecoveredCluster::hasLeader)) {
-            notChecked("a running member did not report its state");
+            unchecked.accept(
+                    "not checked whether the cluster was recovered without %s: a running member did not report its state"
+                            .formatted(node.name()));
         }
         List<RecoveredCluster> others =
                 answers.stream().filter(other -> other.servesWithout(node)).toList();
-        try {
-            return !others.isEmpty()
-                    && node.readData()
-                            .filter(data -> others.stream().anyMatch(other -> other.hasReplaced(data)))
-                            .isPresent();
-        } catch (OperatorException e) {
-            notChecked(e.failure().what());
-            return false;
-        }
-    }
-
-    private void notChecked(String why) {
-        unchecked.accept("not checked whether the cluster was recovered without %s: %s".formatted(node.name(), why));
+        return !others.isEmpty()
+                && dataOf(node)
+                        .filter(data -> others.stream().anyMatch(other -> other.hasReplaced(data)))
+                        .isPresent();
     }
 
     private StepState.Blocked leftBehind() {
@@ -143,17 +176,15 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consume
                                 node.isCalled(member.name()) && member.status().isEmpty());
     }
 
-    /** Empty if either side cannot be read: that must not keep a member down. */
     private Optional<StepState.Blocked> refusalOfData(EtcdClient client, ClusterState state)
             throws InterruptedException {
-        try {
-            Optional<DataDirectory> data = node.readData();
-            ResponseHeader now = client.keys().range(RangeRequest.HEALTH).header();
-            return data.filter(found -> found.clusterId() == now.clusterId())
-                    .flatMap(found -> found.revision() > now.revision() ? Optional.of(ahead()) : copied(found, state));
-        } catch (OperatorException _) {
-            return Optional.empty();
-        }
+        ResponseHeader leader =
+                state.leader().flatMap(MemberState::status).orElseThrow().header();
+        return dataOf(node)
+                .filter(found -> found.clusterId() == leader.clusterId())
+                .flatMap(found -> found.revision() > OwnWrites.revisionOfMajority(found, leader, client)
+                        ? Optional.of(ahead())
+                        : copied(found, state));
     }
 
     private Optional<StepState.Blocked> copied(DataDirectory data, ClusterState state) {
@@ -171,7 +202,7 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consume
      * each other. Only data with the peer URL of another member is compared.
      */
     Optional<StepState.Blocked> refusalOfCopy() throws InterruptedException {
-        Optional<DataDirectory> own = readable(node);
+        Optional<DataDirectory> own = dataOf(node);
         Optional<String> other = own.flatMap(DataDirectory::ownEntry)
                 .flatMap(new JoiningMember(node)::intendedName)
                 .filter(name -> !node.isCalled(name));
@@ -181,13 +212,16 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consume
     private Optional<StepState.Blocked> refusalOfCopy(DataDirectory own, String other) throws InterruptedException {
         try {
             Optional<Node> found = cluster.nodes().apply(other);
-            Optional<DataDirectory> theirs = found.isPresent() ? found.get().readData() : Optional.empty();
+            Optional<DataDirectory> theirs = found.isPresent() ? dataOf(found.get()) : Optional.empty();
             return theirs.filter(data -> data.startable() && data.memberId() == own.memberId())
                     .map(_ -> copyOf(other));
         } catch (OperatorException e) {
-            unchecked.accept("not checked whether %s has a copy of the data of %s: %s"
-                    .formatted(node.name(), other, e.failure().what()));
-            return Optional.empty();
+            return Optional.of(new StepState.Blocked(
+                    "the data of %s has the peer URL of %s, and may be a copy of that member's data, which cannot be read: %s"
+                            .formatted(node.name(), other, e.failure().what()),
+                    ("make the host of %2$s and its data readable. If they are lost, run 'recover member %1$s %3$s' while the"
+                                    + " others have a quorum, and otherwise 'recover force-new-cluster %3$s --from %1$s --without %2$s'")
+                            .formatted(node.name(), other, cluster.name())));
         }
     }
 

@@ -42,7 +42,8 @@ record GuardCluster(RestartRules rules) implements ClusterOperation {
         ClusterStages stages = new ClusterStages(cluster, PlanOptions.NONE);
         return List.of(
                 stages.checkRecord(),
-                Stage.parallel(cluster.current(), member -> new PreventEmptyStart(member, true)),
+                Stage.parallel(
+                        cluster.current(), member -> new PreventEmptyStart(member, PreventEmptyStart.Purpose.GUARD)),
                 new ManifestGuards(cluster).apply(rules),
                 stages.recordCluster());
     }

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.membership.JoiningMember;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.testing.FakeCluster;
+import dev.quorate.testing.GuardTrial;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +75,29 @@ class CheckRejoinTest {
                                 .startsWith("etcd3 is at revision 500, but the majority is only at revision 9"));
         assertThat(check("etcd2", true)).isInstanceOf(StepState.Done.class);
         assertThat(new CheckRejoin(ahead, LivingMembers.living(cluster), true, OwnWrites.DISCARD).inspect())
+                .isInstanceOf(StepState.Done.class);
+    }
+
+    @Test
+    void aStoppedMemberWhoseDataCannotBeReadLeavesOnlyIfItsWritesAreGivenUp() throws Exception {
+        var trial = new GuardTrial();
+        trial.withData(() -> {
+            throw OperatorException.of(ExitCode.IO, "cannot read the log");
+        });
+        RunningCluster others = LivingMembers.living(new FakeCluster("http://e2", "http://e3")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .member(3, "etcd3", "http://e3")
+                .answering("http://e2", 2, 2, 100)
+                .answering("http://e3", 3, 2, 100));
+        var leaving = new JoiningMember(trial.node());
+
+        assertThat(new CheckRejoin(leaving, others, false, OwnWrites.KEEP).inspect())
+                .isInstanceOfSatisfying(StepState.Blocked.class, blocked -> {
+                    assertThat(blocked.reason()).contains("cannot read the log");
+                    assertThat(blocked.remedy()).contains("recover member etcd1 prod --discard-writes");
+                });
+        assertThat(new CheckRejoin(leaving, others, false, OwnWrites.DISCARD).inspect())
                 .isInstanceOf(StepState.Done.class);
     }
 

@@ -135,7 +135,7 @@ class FreshGuardsTest {
     }
 
     @Test
-    void aMemberWhoseLogCannotBeReadIsStartedWithANote() {
+    void aMemberWhoseLogCannotBeReadIsNotStarted() {
         trial.withData(() -> Optional.of(WHOLE));
 
         StepState found = trial.after(
@@ -145,7 +145,10 @@ class FreshGuardsTest {
                     throw OperatorException.of(ExitCode.IO, "Input/output error");
                 }));
 
-        assertThat(found).isInstanceOf(StepState.Needed.class).asString().contains("not checked", "Input/output error");
+        assertThat(found)
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("cannot be checked", "Input/output error");
     }
 
     @Test

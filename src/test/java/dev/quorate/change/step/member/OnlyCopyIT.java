@@ -75,7 +75,6 @@ class OnlyCopyIT {
         assertThat(start(node).inspect()).as("while it is small").isEqualTo(StepState.needed("not running"));
         addFreePages();
         Path before = Files.copy(node.database(), node.dataDirectory().resolveSibling("before"));
-        assertThat(start(onFullDisk()).inspect().toString()).contains("there is no room for a copy of its files");
 
         cluster.up();
 
@@ -85,6 +84,23 @@ class OnlyCopyIT {
         assertThat(cluster.missing(List.of("key0", "key9"))).isEmpty();
         node.services().stop(node.service());
         assertThat(start(node).inspect()).as("after a clean stop").isEqualTo(StepState.needed("stopped"));
+    }
+
+    @Test
+    void isCheckedWholeIfThereIsNoRoomForACopy() throws Exception {
+        String whole = Files.readString(node.database(), ISO_8859_1);
+        Files.writeString(node.database(), whole.replace("vend9", "vEnd9"), ISO_8859_1);
+        addFreePages();
+
+        assertThatThrownBy(start(onFullDisk())::apply).hasMessageContaining("has the only copy of the data");
+        assertThat(node.state()).isEqualTo(State.DEAD);
+
+        Files.writeString(node.database(), whole, ISO_8859_1);
+        addFreePages();
+        start(onFullDisk()).apply();
+
+        assertThat(node.state()).isEqualTo(State.RUNNING);
+        assertThat(copies()).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.quorate.change.step.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.change.step.member.PreventEmptyStart.Purpose;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
@@ -26,12 +27,17 @@ class PreventEmptyStartTest {
                 .answeringBeginning(
                         ShellScript.file("is-read-only", "test").reads().line(), "");
 
-        assertThat(new PreventEmptyStart(layout, true).inspect())
+        assertThat(new PreventEmptyStart(layout, Purpose.GUARD).inspect())
                 .isInstanceOfSatisfying(StepState.Blocked.class, blocked -> {
                     assertThat(blocked.reason()).contains("quorate-data.conf cannot be written");
                     assertThat(blocked.remedy())
                             .contains("initial-cluster-state")
                             .doesNotContain("cluster guard");
                 });
+        assertThat(new PreventEmptyStart(layout).inspect()).asString().contains("Blocked", "--start-only");
+        assertThat(new PreventEmptyStart(layout, Purpose.REPAIR).inspect())
+                .isInstanceOfSatisfying(
+                        StepState.Done.class,
+                        done -> assertThat(done.warnings()).hasSize(1));
     }
 }

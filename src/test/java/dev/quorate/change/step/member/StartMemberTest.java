@@ -11,12 +11,17 @@ import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.LogPosition;
+import dev.quorate.format.datadir.MemberLog;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
@@ -34,6 +39,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,21 +48,73 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StartMemberTest {
 
     @Test
-    void saysSoIfUnreadableDataCouldNotBeComparedWithARecoveredCluster() throws Exception {
-        var trial = new GuardTrial();
-        trial.withData(() -> {
+    void doesNotStartAMemberWhoseDataCannotBeRead() throws Exception {
+        Node node = withData(1, () -> {
             throw OperatorException.of(ExitCode.IO, "cannot read the log");
         });
-        var recovered =
-                new FakeCluster("http://e1").member(1, "survivor", "http://e1").answering("http://e1", 1, 1, 9);
-        var step = new StartMember(
-                trial.node(),
-                LivingMembers.living(recovered).at(LivingMembers.three().endpoints()));
-        String ofLog = "not checked whether the write-ahead log of etcd1 is complete: cannot read the log";
-        String ofCluster = "not checked whether the cluster was recovered without etcd1: cannot read the log";
+        RunningCluster alone = LivingMembers.living(new FakeCluster("http://e1"));
 
-        assertThat(step.inspect()).isEqualTo(StepState.needed("stopped; " + ofLog + "; " + ofCluster));
-        assertThat(step.notes()).containsExactly(ofLog, ofCluster);
+        for (RunningCluster cluster : List.of(stopped(node), alone)) {
+            assertThat(new StartMember(node, cluster).inspect())
+                    .isInstanceOfSatisfying(
+                            StepState.Blocked.class,
+                            blocked -> assertThat(blocked.reason()).contains("data of etcd1", "cannot read the log"));
+        }
+    }
+
+    @Test
+    void doesNotStartAMemberThatIsAheadIfTheKeysMayNotBeRead() throws Exception {
+        RunningCluster cluster = LivingMembers.living(new FakeCluster("http://e1", "http://e2", "http://e3")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .member(3, "etcd3", "http://e3")
+                .answering("http://e1", 1, 1, 100)
+                .answering("http://e2", 2, 1, 100)
+                .withoutPermissions());
+
+        assertThat(new StartMember(withData(3, atRevision(500, 9)), cluster).inspect())
+                .asString()
+                .contains("etcd3 has writes that the cluster does not have");
+        assertThat(new StartMember(withData(3, atRevision(9, 9)), cluster).inspect())
+                .isInstanceOf(StepState.Needed.class);
+    }
+
+    @Test
+    void comparesTheFilesOfAMajorityThatRefusesTheLogin() throws Exception {
+        FakeCluster locked = LivingMembers.three()
+                .refusingLogins(new Failure("user name is empty", Hint.NONE, ExitCode.ERROR, Refusal.NOT_PERMITTED));
+        Node own = withData(3, atRevision(500, 9));
+        Function<Pending.Work<Optional<DataDirectory>>, StartMember> beside =
+                data -> new StartMember(own, of(locked, withData(1, data), withData(2, data)));
+
+        assertThat(beside.apply(atRevision(500, 9)).inspect()).isInstanceOf(StepState.Needed.class);
+        assertThat(beside.apply(atRevision(1, 4)).inspect()).asString().contains("etcd3 has writes");
+        assertThat(beside.apply(() -> {
+                            throw OperatorException.of(ExitCode.BAD_CONNECTION, "no route");
+                        })
+                        .inspect())
+                .isInstanceOfSatisfying(
+                        StepState.Blocked.class,
+                        blocked -> assertThat(blocked.reason()).contains("cannot be compared", "user name is empty"));
+    }
+
+    /** Data of three members, as etcd3 has it, with a log that ends at {@code index}. */
+    private static Pending.Work<Optional<DataDirectory>> atRevision(long revision, long index) {
+        List<Member> members = Stream.of(3, 2, 1)
+                .map(id -> new Member(id, "etcd" + id, List.of("http://peer" + id + ":2380"), List.of(), false))
+                .toList();
+        DataDirectory data = TestData.of(FakeCluster.CLUSTER, revision, members);
+        var log = new MemberLog(
+                3,
+                FakeCluster.CLUSTER,
+                new LogPosition(2, index),
+                2,
+                1,
+                index,
+                false,
+                data.log().end(),
+                Optional.empty());
+        return () -> Optional.of(new DataDirectory(log, data.database(), Optional.empty()));
     }
 
     @Test
@@ -109,15 +167,18 @@ class StartMemberTest {
     }
 
     @Test
-    void saysSoIfThePossibleOriginalCannotBeRead() throws Exception {
+    void doesNotStartAPossibleCopyIfTheOriginalCannotBeRead() throws Exception {
         Node copy = withDataOf(3, 1, 1);
         Node original = withData(1, () -> {
             throw OperatorException.of(ExitCode.BAD_CONNECTION, "no route to etcd1");
         });
 
         assertThat(new StartMember(copy, stopped(original, copy)).inspect())
-                .isEqualTo(StepState.needed(
-                        "stopped; not checked whether etcd3 has a copy of the data of etcd1: no route to etcd1"));
+                .isInstanceOfSatisfying(StepState.Blocked.class, blocked -> {
+                    assertThat(blocked.reason()).contains("may be a copy", "no route to etcd1");
+                    assertThat(blocked.remedy())
+                            .contains("recover force-new-cluster prod --from etcd3 --without etcd1");
+                });
     }
 
     @Test
@@ -129,7 +190,11 @@ class StartMemberTest {
     }
 
     private static RunningCluster stopped(Node... members) {
-        RunningCluster down = LivingMembers.living(new FakeCluster("http://e1", "http://e2", "http://e3"));
+        return of(new FakeCluster("http://e1", "http://e2", "http://e3"), members);
+    }
+
+    private static RunningCluster of(FakeCluster etcd, Node... members) {
+        RunningCluster down = LivingMembers.living(etcd);
         return new RunningCluster(
                 down.name(),
                 down.clients(),
