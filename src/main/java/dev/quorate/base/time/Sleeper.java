@@ -14,6 +14,11 @@ public interface Sleeper {
         return 0;
     }
 
+    /** Like {@link System#currentTimeMillis}, which can jump in either direction. */
+    default long currentTimeMillis() {
+        return 0;
+    }
+
     /** The implementation that really waits. */
     static Sleeper real() {
         return new Sleeper() {
@@ -26,6 +31,11 @@ public interface Sleeper {
             @Override
             public long nanoTime() {
                 return System.nanoTime();
+            }
+
+            @Override
+            public long currentTimeMillis() {
+                return System.currentTimeMillis();
             }
         };
     }

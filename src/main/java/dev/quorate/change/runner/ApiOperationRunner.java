@@ -3,6 +3,7 @@ package dev.quorate.change.runner;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.operation.ApiOperation;
@@ -46,6 +47,9 @@ import java.util.function.Supplier;
  * reached; while etcd has an alarm, as a recovery.
  */
 public final class ApiOperationRunner {
+
+    private static final Hint WITHOUT_HOSTS = Hint.fix(
+            "if you are sure that nobody else changes the cluster, run the command from a shell with --endpoints and its TLS options, and without --context");
 
     private final Sessions sessions;
     private final Connections connections;
@@ -163,7 +167,7 @@ public final class ApiOperationRunner {
         }
         ClusterSpec spec = lock.get().cluster().spec();
         try (Hosts open = hosts.open(spec);
-                ChangeLock held = new ChangeLock(spec.name())) {
+                ChangeLock held = new ChangeLock(spec.name(), WITHOUT_HOSTS)) {
             lock.get().take(held, open::of, _ -> true);
             return change(plan.get(), held, own);
         }

@@ -35,10 +35,12 @@ final class ChangeLock implements StepGate, AutoCloseable {
     /** With the time that a last renewal may be under way, the lock of a dead console ends within 30 s. */
     static final Duration LEASE = Duration.ofSeconds(25);
 
+    private static final String REACH = "restore the access to at least one host ('host facts' tests it)";
     private static final int RENEWALS_PER_LEASE = 5;
     private static final ParallelWork HOSTS = new ParallelWork(16);
 
     private final String cluster;
+    private final Hint withoutHosts;
     private final List<Copy> copies = new CopyOnWriteArrayList<>();
     private final List<ExecutorService> renewals = new ArrayList<>();
     private final Set<String> unreachable = ConcurrentHashMap.newKeySet();
@@ -67,7 +69,13 @@ final class ChangeLock implements StepGate, AutoCloseable {
 
     /** Holds nothing until it is taken. */
     ChangeLock(String cluster) {
+        this(cluster, Hint.NONE);
+    }
+
+    /** @param withoutHosts another way on if no host can be locked */
+    ChangeLock(String cluster, Hint withoutHosts) {
         this.cluster = cluster;
+        this.withoutHosts = withoutHosts;
     }
 
     /**
@@ -83,7 +91,8 @@ final class ChangeLock implements StepGate, AutoCloseable {
      * Takes the lock and renews it until it is closed. The first host that answers decides between two consoles that start
      * together, so all consoles must list the hosts in the same order.
      *
-     * @throws OperatorException if another console holds the lock
+     * @throws OperatorException if another console holds the lock, or if none of the hosts can be locked. Only a recovery goes on
+     *     without hosts that do not answer
      */
     void take(List<HostLock> hosts, Consumer<String> notes) throws InterruptedException {
         List<Answer> answers = new ArrayList<>();
@@ -97,7 +106,14 @@ final class ChangeLock implements StepGate, AutoCloseable {
             Duration pause = copy.lock.lease().dividedBy(RENEWALS_PER_LEASE);
             renewals.add(Daemons.every(pause, "change lock", () -> renewQuietly(copy)));
         }
-        remark(answers).ifPresent(notes);
+        if (copies.isEmpty() && !hosts.isEmpty()) {
+            notes.accept(goOnOrRefuse(hosts, answers));
+        }
+        first(answers, Own.class, own -> !own.former().isEmpty())
+                .map(own ->
+                        "took over the lock from %s. If that console is still running, it will stop before its next step"
+                                .formatted(own.former()))
+                .ifPresent(notes);
     }
 
     private Answer take(HostLock host) throws InterruptedException {
@@ -120,16 +136,37 @@ final class ChangeLock implements StepGate, AutoCloseable {
         return !copies(copy -> copy.state instanceof Held).isEmpty();
     }
 
-    private Optional<String> remark(List<Answer> answers) {
-        if (copies.isEmpty()) {
-            return first(answers, Unknown.class, _ -> true)
-                    .map(unknown -> "warning: could not lock the cluster against changes from other consoles: "
-                            + unknown.failure().what());
+    private String goOnOrRefuse(List<HostLock> hosts, List<Answer> answers) {
+        String why = first(answers, Unknown.class, _ -> true)
+                .map(unknown -> unknown.failure().what())
+                .orElse("unexpected answer");
+        boolean silent = hosts.stream().allMatch(each -> isUnreachable(each.host()));
+        if (silent && hosts.getFirst().claim().kind() == LockKind.RECOVERY) {
+            return "warning: no host responds, so this repair runs without the lock against other consoles: " + why;
         }
-        return first(answers, Own.class, own -> !own.former().isEmpty())
-                .map(own ->
-                        "took over the lock from %s. If that console is still running, it will stop before its next step"
-                                .formatted(own.former()));
+        throw notLocked(
+                why,
+                silent
+                        ? REACH
+                        : "make sure that %s can be written on the hosts"
+                                .formatted(hosts.getFirst().file()));
+    }
+
+    /** For a cluster that has a lock on its hosts, none of which was worth trying. */
+    OperatorException notLocked() {
+        return notLocked("no host can be reached", REACH);
+    }
+
+    private OperatorException notLocked(String why, String remedy) {
+        return new OperatorException(new Failure(
+                "cannot lock %s against changes from other consoles on any host: %s".formatted(cluster, why),
+                Hint.fix(remedy).plus(", then ", Hint.repeat("try again")).plus("; ", withoutHosts),
+                ExitCode.ERROR,
+                Refusal.LOCKED));
+    }
+
+    boolean isHeld() {
+        return !copies.isEmpty();
     }
 
     private void refuseIfHeld(List<Answer> answers) {
@@ -152,19 +189,13 @@ final class ChangeLock implements StepGate, AutoCloseable {
         }
     }
 
-    /**
-     * Asks the hosts, because no clock of this machine shows how long it was suspended. Steps that start together share one
-     * answer.
-     *
-     * @throws OperatorException if this console no longer holds the lock
-     */
     @Override
     public void before(Step step) throws InterruptedException {
-        if (!step.changes() || copies.isEmpty()) {
+        if (!step.changes()) {
             return;
         }
         long seen = confirmations;
-        synchronized (this) {
+        synchronized (this) { // steps that start together share one answer
             if (confirmations == seen) {
                 confirm();
                 confirmations = seen + 1;
@@ -173,10 +204,16 @@ final class ChangeLock implements StepGate, AutoCloseable {
     }
 
     /**
-     * A console that takes the lock replaces it on all hosts. So one host that still has it shows that it was not lost, and
-     * those without it have rebooted.
+     * Asks the hosts, because no clock of this machine is sure to show how long it was suspended. A console that takes the lock
+     * replaces it on all hosts. So one host that still has it shows that it was not lost, and those without it have rebooted.
+     *
+     * @throws OperatorException if this console no longer holds the lock
      */
-    private void confirm() throws InterruptedException {
+    @Override
+    public void confirm() throws InterruptedException {
+        if (!isHeld()) {
+            return;
+        }
         List<Answer> answers = HOSTS.all(copies(Copy::answers), Copy::renew);
         if (answers.stream().noneMatch(Own.class::isInstance)) {
             answers = HOSTS.all(copies, Copy::renew);

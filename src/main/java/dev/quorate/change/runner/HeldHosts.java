@@ -20,6 +20,7 @@ final class HeldHosts implements AutoCloseable {
     private final Lazy<ClusterHosts.Hosts> open;
     private final ChangeLock lock;
     private Optional<RecordWriter> record = Optional.empty();
+    private boolean lockable;
     private boolean done;
 
     HeldHosts(ClusterHosts hosts, KnownCluster cluster) {
@@ -43,6 +44,7 @@ final class HeldHosts implements AutoCloseable {
      */
     void take(LockRequest request, CopyCheck check, ClusterOperation operation, Predicate<NodeSpec> members) {
         request.take(lock, hosts()::of, members);
+        lockable = request.isOnHosts(hosts()::of);
         CopyComparison found = check.require(request.cluster().layouts(hosts()::of).stream()
                 .filter(layout -> members.test(layout.member()) && !lock.isUnreachable(layout.host()))
                 .toList());
@@ -50,6 +52,13 @@ final class HeldHosts implements AutoCloseable {
             record = Optional.of(new RecordWriter(found, operation, request));
         } catch (InterruptedException e) {
             throw new Interruption(e);
+        }
+    }
+
+    /** For a plan that changes the cluster even if it has no host to work on. */
+    void requireLock() {
+        if (isTaken() && lockable && !lock.isHeld()) {
+            throw lock.notLocked();
         }
     }
 

@@ -54,11 +54,14 @@ record HostLock(Host host, Path root, String unit, LockOwner claim, Duration lea
         return ask(SCRIPT.changes(arguments("release")));
     }
 
+    Path file() {
+        return root.resolve("run").resolve("quorate-" + unit + ".lock");
+    }
+
     private Object[] arguments(String action) {
-        Path file = root.resolve("run").resolve("quorate-" + unit + ".lock");
         String weaker = claim.kind().takesOver().stream().map(Enum::name).collect(Collectors.joining(" "));
         return new Object[] {
-            action, file, lease.toSeconds(), claim.run(), claim.console(), claim.kind(), claim.holder(), weaker
+            action, file(), lease.toSeconds(), claim.run(), claim.console(), claim.kind(), claim.holder(), weaker
         };
     }
 

@@ -42,6 +42,14 @@ record LockRequest(Invocation invocation, KnownCluster cluster, String operation
         }
     }
 
+    /** Whether the hosts of this cluster have a lock at all. */
+    boolean isOnHosts(Function<NodeSpec, Host> hosts) {
+        MemberSite site = MemberRuntime.of(cluster.spec()).site();
+        return cluster.spec().members().stream()
+                .map(hosts)
+                .anyMatch(host -> site.lockRoot(host).isPresent());
+    }
+
     /** In the order of the members' names, which is the same in every cluster file. */
     private List<HostLock> locks(Function<NodeSpec, Host> hosts, Predicate<NodeSpec> members)
             throws InterruptedException {

@@ -14,6 +14,7 @@ import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.RecordUse;
+import dev.quorate.change.step.member.RemoveMember;
 import dev.quorate.cluster.home.ClusterLock;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.UnattendedRepair;
@@ -201,6 +202,11 @@ final class OperationRun implements AutoCloseable {
 
     private PlanReport runPlan(OperationContext context) {
         Plan plan = OperationPreview.plan(operation, context);
+        if (plan.stages().stream()
+                .flatMap(stage -> stage.steps().stream())
+                .anyMatch(step -> step.unwrapped() instanceof RemoveMember)) {
+            held.requireLock();
+        }
         PlanListener listener = audit.get().and(operator.listener());
         RefusalGate clients = RefusalGate.of(operation, context, listener);
         OperationRecorder recorder = new OperationRecorder(operation, context, listener::warned);

@@ -14,6 +14,9 @@ import java.util.Optional;
 /** Runs one step of a plan. */
 final class StepRun {
 
+    /** The gate of the step that this thread applies. */
+    static final ScopedValue<StepGate> GATE = ScopedValue.newInstance();
+
     private final Step step;
     private final PlanListener listener;
     private final Clock clock;
@@ -130,7 +133,10 @@ final class StepRun {
         gate.before(step);
         listener.stepApplying(step);
         try {
-            step.apply();
+            ScopedValue.where(GATE, gate).call(() -> {
+                step.apply();
+                return step;
+            });
         } finally {
             ReadScope.forget();
         }

@@ -2,18 +2,20 @@ package dev.quorate.change.runner;
 
 import static dev.quorate.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.testing.FakeHost;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -180,18 +182,38 @@ class ChangeLockIT {
     }
 
     @Test
-    void hostsThatCannotBeLockedKeepNobodyOut() throws IOException {
+    void refusesIfNoHostCanBeLockedAndOneIsEnough() throws Exception {
         for (String host : HOSTS) {
             Files.delete(file(host).getParent());
             Files.createFile(file(host).getParent());
         }
 
-        assertThatCode(() -> take("ann", LockKind.RECOVERY).before(CHANGE)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> take("ann", LockKind.CHANGE))
+                .hasMessageStartingWith("cannot lock prod against changes from other consoles on any host: ");
 
-        assertThat(notes)
-                .singleElement()
-                .asString()
-                .startsWith("warning: could not lock the cluster against changes from other consoles: ");
+        Files.delete(file("etcd3").getParent());
+        assertThat(gets("ann")).isTrue();
+    }
+
+    @Test
+    void onlyARecoveryGoesOnWithoutHostsThatAreGone() throws Exception {
+        assertThatThrownBy(() -> take(gone(LockKind.CHANGE))).hasMessageStartingWith("cannot lock prod");
+
+        take(gone(LockKind.RECOVERY)).before(CHANGE);
+
+        assertThat(notes).singleElement().asString().startsWith("warning: no host responds");
+    }
+
+    private static List<HostLock> gone(LockKind kind) {
+        Host host = (Host)
+                Proxy.newProxyInstance(Host.class.getClassLoader(), new Class<?>[] {Host.class}, (_, call, _) -> {
+                    if (call.getName().equals("name")) {
+                        return "etcd1";
+                    }
+                    throw OperatorException.of(ExitCode.BAD_CONNECTION, "no route to etcd1");
+                });
+        return List.of(
+                new HostLock(host, Path.of("/"), "etcd.service", new LockOwner("run", "ann", kind, "ann"), LONG));
     }
 
     private boolean gets(String console) throws InterruptedException {

@@ -9,6 +9,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.RecentCheck;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -97,7 +98,6 @@ record Runner(String host, Transport connection, ShellPool shells, AtomicBoolean
         }
     }
 
-    /** Unlike a shell, a session closes its input, so sudo does not wait for another password after a wrong one. */
     CommandResult runInSession(ShellCommand command, Elevation elevation) throws InterruptedException {
         for (int readings = 1; ; readings++) {
             var kept = new CollectedOutput();
@@ -135,12 +135,14 @@ record Runner(String host, Transport connection, ShellPool shells, AtomicBoolean
     private OptionalInt inShell(ShellCommand command, Elevation elevation, ProcessStreams streams)
             throws IOException, InterruptedException, TimeoutException {
         Optional<CommandShell> shell = shells.take(command, elevation);
-        if (shell.isEmpty()) {
-            return OptionalInt.empty();
-        }
         OptionalInt status = OptionalInt.empty();
         try {
-            status = OptionalInt.of(shell.get().run(command, streams));
+            if (command.access() == ShellCommand.Access.CHANGES) {
+                RecentCheck.beforeSending();
+            }
+            if (shell.isPresent()) {
+                status = OptionalInt.of(shell.get().run(command, streams));
+            }
         } catch (IOException e) {
             if (command.access() == ShellCommand.Access.CHANGES
                     || streams.group().isPresent()) {

@@ -9,6 +9,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.RecentCheck;
 import dev.quorate.cluster.statefulset.MemberPod;
 import dev.quorate.cluster.statefulset.StatefulSetDefinition;
 import java.nio.file.Path;
@@ -128,9 +129,11 @@ final class PodServices implements Services {
         if (found.isEmpty()) {
             createOutOfOrder(PodTemplate::placeholder);
         } else if (!found.get().isDeleted()) {
+            RecentCheck.beforeSending();
             patch(found.get(), "finalizers");
             access.delete(access.name(), "--grace-period=" + gracePeriod);
         }
+        RecentCheck.sent();
         return found.isEmpty() ? !isAboutToBeCreated() : found.get().isStopped();
     }
 
@@ -226,7 +229,9 @@ final class PodServices implements Services {
         }
         RemovalHook hook = prepareDeletion();
         release(found.get());
+        RecentCheck.beforeSending();
         access.delete(access.name());
+        RecentCheck.sent();
         awaitSuccessor(found.get().uid());
         hook.enable();
     }

@@ -2,6 +2,8 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.failure.Interruption;
+import dev.quorate.base.time.RecentCheck;
 import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.membership.MemberIdentity;
 import dev.quorate.cluster.node.Node;
@@ -15,19 +17,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Removes a member from a running cluster, unless the remaining members would have no quorum.
- *
- * @param leaving the member to remove; the cluster knows it by its peer URLs if it has never started
- * @param cluster the cluster, reached through the other members
- */
-public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) implements DestructiveStep {
+/** Removes a member from a running cluster, unless the remaining members would have no quorum. */
+public final class RemoveMember implements DestructiveStep {
 
     public static final String TITLE = "remove member";
 
     /** The state of a step that needs the member to have left. */
     public static final StepState AWAITED =
             StepState.unknownUntil(TITLE, "the former member is still in the member list");
+
+    private final MemberIdentity leaving;
+    private final RunningCluster cluster;
+    private Optional<ClusterState> allowed = Optional.empty();
+
+    /**
+     * @param leaving the member to remove; the cluster knows it by its peer URLs if it has never started
+     * @param cluster the cluster, reached through the other members
+     */
+    public RemoveMember(MemberIdentity leaving, RunningCluster cluster) {
+        this.leaving = leaving;
+        this.cluster = cluster;
+    }
 
     @Override
     public Optional<Node> affected() {
@@ -41,6 +51,7 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
 
     @Override
     public StepState inspect() throws InterruptedException {
+        allowed = Optional.empty();
         try (EtcdClient client = cluster.connect();
                 var probed = client.ask(() -> cluster.afterElection(client))) {
             List<Member> members = RunningCluster.members(client);
@@ -71,6 +82,7 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
                                 + " that it would keep the quorum. Counting only those members, " + leave.reason(),
                         "connect with an endpoint for every running member, for example by forwarding a port to each");
             }
+            allowed = leave.allowed() ? Optional.of(state) : Optional.empty();
             return leave.allowed()
                     ? StepState.needed("afterwards " + leave.counted(), changes(leave, state, client))
                     : leave.refusal();
@@ -90,17 +102,34 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
                 .map(MemberConflict::blocked);
     }
 
-    /** A name in the member list changes whenever a member starts, so it may have changed since the inspection. */
     @Override
     public void apply() throws InterruptedException {
+        RecentCheck check = new StopGuard(cluster, this::count, allowed).check();
         try (EtcdClient client = cluster.connect()) {
-            cluster.changeMembers(client, members -> {
-                Optional<StepState.Blocked> unclear = refusalOfName(members);
-                if (unclear.isPresent()) {
-                    throw unclear.get().failure();
-                }
-                leaving.among(members).ifPresent(member -> client.membership().remove(member.id()));
-            });
+            cluster.changeMembers(client, members -> remove(client, members, check));
+        }
+    }
+
+    private Optional<ClusterState> count() throws InterruptedException {
+        if (inspect() instanceof StepState.Blocked refusal) {
+            throw refusal.failure();
+        }
+        return allowed;
+    }
+
+    /** A name in the member list changes whenever a member starts, so it may have changed since the inspection. */
+    private void remove(EtcdClient client, List<Member> members, RecentCheck check) {
+        Optional<StepState.Blocked> unclear = refusalOfName(members);
+        if (unclear.isPresent()) {
+            throw unclear.get().failure();
+        }
+        Optional<Member> member = leaving.among(members);
+        try {
+            if (member.isPresent()) {
+                check.before(() -> client.membership().remove(member.get().id()));
+            }
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
         }
     }
 }

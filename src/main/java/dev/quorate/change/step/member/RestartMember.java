@@ -48,6 +48,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
     private final StartMember starting;
     private final StartPrecautions precautions;
     private Optional<EtcdVersion> formerVersion = Optional.empty();
+    private boolean outage;
 
     /** @param expected the votes that earlier steps of the plan will add */
     public RestartMember(
@@ -201,24 +202,38 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
             start();
             return;
         }
-        // Without a quorum there is no service to protect, and the member cannot become healthy alone.
-        Optional<ClusterState> before =
-                probe().filter(state -> !rules.outage() || state.votes().present());
+        var guard = new StopGuard(cluster, this::count);
+        guard.check().pass();
+        precautions.beforeRestart();
+        guard.check().before(() -> node.services().restart(node.service()));
+        Optional<ClusterState> before = guard.counted();
         if (before.isEmpty()) {
-            restart();
             // for a moment the process is still the shell that starts etcd
             cluster.polling().until(() -> find() instanceof StepState.Done);
             return;
         }
-        requireVotes(before.get());
-        formerVersion =
-                self(before.get()).flatMap(MemberState::status).flatMap(status -> EtcdVersion.parse(status.version()));
+        precautions.finishStart(List.of());
         try (EtcdClient client = cluster.connect()) {
-            MoveLeader.handOver(client, before.get(), node.nameIn(before.get()));
-            restart();
-            precautions.finishStart(List.of());
             await(client, before.get());
         }
+    }
+
+    /** Also moves the leadership away. Without a quorum there is no service to protect, and the member cannot become healthy alone. */
+    private Optional<ClusterState> count() throws InterruptedException {
+        Optional<ClusterState> found = outage
+                ? Optional.empty()
+                : probe().filter(state -> !rules.outage() || state.votes().present());
+        outage = found.isEmpty();
+        if (found.isPresent()) {
+            requireVotes(found.get());
+            formerVersion = self(found.get())
+                    .flatMap(MemberState::status)
+                    .flatMap(status -> EtcdVersion.parse(status.version()));
+            try (EtcdClient client = cluster.connect()) {
+                MoveLeader.handOver(client, found.get(), node.nameIn(found.get()));
+            }
+        }
+        return found;
     }
 
     public Node node() {
@@ -241,7 +256,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
 
     /** Restarts a member that has not come back from this step, and waits until it serves. It has no vote to lose. */
     public void again() throws InterruptedException {
-        node.services().restart(node.service());
+        StopGuard.ofLock().before(() -> node.services().restart(node.service()));
         DatabaseWait wait = DatabaseWait.toLoad(List.of(node), cluster.polling());
         boolean serving = wait.until(() -> {
             requireAlive();
@@ -250,11 +265,6 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         if (!serving) {
             throw notRejoined(wait);
         }
-    }
-
-    private void restart() throws InterruptedException {
-        precautions.beforeRestart();
-        node.services().restart(node.service());
     }
 
     private void requireVotes(ClusterState state) throws InterruptedException {
@@ -287,9 +297,20 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
                     && gate.isOpen(now);
         });
         if (!healthy) {
-            throw notRejoined(wait);
+            throw cluster.tryProbe()
+                    .filter(gate::hasCaughtUp)
+                    .map(now -> othersMissing(now, gate))
+                    .orElseGet(() -> notRejoined(wait));
         }
         new SoakTime(cluster, client, gate.voters()).pass(rules.soak());
+    }
+
+    private static OperatorException othersMissing(ClusterState now, RollingGate gate) {
+        return OperatorException.of(
+                ExitCode.ERROR,
+                "the member has rejoined the cluster, but only %d voting members are healthy instead of %d"
+                        .formatted(now.votes().healthy(), gate.voters()),
+                "run 'status' to see which other member is missing");
     }
 
     private OperatorException notRejoined(DatabaseWait wait) {

@@ -3,6 +3,7 @@ package dev.quorate.change.step.member;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RestartCause;
@@ -10,7 +11,9 @@ import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterState;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Restarts a member that runs but does not answer, after its files were corrected. No quorum is waited for: there may be none
@@ -50,6 +53,14 @@ public final class RestartUnresponsiveMember implements GuardedStep {
                 .orElseGet(() -> StepState.needed(needed.why(), List.of("restart " + node.service())));
     }
 
+    private Optional<ClusterState> requireSilence() {
+        if (answers()) {
+            throw new StepState.Blocked(node.name() + " responds again, so the quorum may need it", Hint.AGAIN)
+                    .failure();
+        }
+        return Optional.empty();
+    }
+
     private boolean answers() {
         try (EtcdClient client = member.connect()) {
             client.membership().list(false);
@@ -62,7 +73,9 @@ public final class RestartUnresponsiveMember implements GuardedStep {
     @Override
     public void apply() throws InterruptedException {
         new StartPrecautions(node).beforeRestart();
-        node.services().restart(node.service());
+        new StopGuard(member, this::requireSilence)
+                .check()
+                .before(() -> node.services().restart(node.service()));
         restarted = true;
     }
 }

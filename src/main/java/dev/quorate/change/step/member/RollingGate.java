@@ -27,12 +27,15 @@ public record RollingGate(ClusterState before, String member) {
     }
 
     public boolean isOpen(ClusterState now) {
+        return now.votes().healthy() >= voters() && hasCaughtUp(now);
+    }
+
+    boolean hasCaughtUp(ClusterState now) {
         long known =
                 before.members().stream().mapToLong(MoveLeader::applied).max().orElse(0);
-        return now.votes().healthy() >= voters()
-                && self(now)
-                        .filter(state -> state.healthy() && MoveLeader.applied(state) >= known)
-                        .isPresent();
+        return self(now)
+                .filter(state -> state.healthy() && MoveLeader.applied(state) >= known)
+                .isPresent();
     }
 
     /** Finds the member by its id, which stays the same if it is renamed. */

@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.RecentCheck;
 import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
@@ -141,45 +142,65 @@ public final class StopMember implements GuardedStep {
     }
 
     private Optional<StepState.Blocked> refusal() throws InterruptedException {
+        return probe().flatMap(this::refusal);
+    }
+
+    /** Empty if the vote of the member does not matter. */
+    private Optional<ClusterState> probe() throws InterruptedException {
         if (cluster.isEmpty()) {
             return Optional.empty();
         }
         try (EtcdClient client = cluster.get().connect()) {
-            if (purpose == Purpose.AFTER_REMOVAL
+            boolean removed = purpose == Purpose.AFTER_REMOVAL
                     && new JoiningMember(node)
                             .among(RunningCluster.members(client))
-                            .isEmpty()) {
-                return Optional.empty();
-            }
-            ClusterState state = cluster.get().afterElection(client);
-            Optional<MemberConflict> unclear = MemberConflict.unclearName(new JoiningMember(node), state.listed());
-            if (unclear.isPresent()) {
-                return unclear.map(MemberConflict::blocked);
-            }
-            QuorumPolicy.Decision stop = QuorumPolicy.mayStop(state, node.nameIn(state));
-            return stop.allowed() ? Optional.empty() : Optional.of(stop.refusal());
+                            .isEmpty();
+            return removed ? Optional.empty() : Optional.of(cluster.get().afterElection(client));
         }
+    }
+
+    private Optional<StepState.Blocked> refusal(ClusterState state) {
+        Optional<MemberConflict> unclear = MemberConflict.unclearName(new JoiningMember(node), state.listed());
+        if (unclear.isPresent()) {
+            return unclear.map(MemberConflict::blocked);
+        }
+        QuorumPolicy.Decision stop = QuorumPolicy.mayStop(state, node.nameIn(state));
+        return stop.allowed() ? Optional.empty() : Optional.of(stop.refusal());
+    }
+
+    private Optional<ClusterState> count() throws InterruptedException {
+        Optional<ClusterState> state = node.state() == State.RUNNING ? probe() : Optional.empty();
+        state.flatMap(this::refusal).ifPresent(refusal -> {
+            throw refusal.failure();
+        });
+        return state;
     }
 
     /** Asks again: other steps call this without an inspection, and the operator may have been asked since the last. */
     @Override
     public void apply() throws InterruptedException {
-        prepare();
-        node.services().stop(node.service());
+        stopAfter(guard());
     }
 
     /** Like {@link #apply}, for a leader that would wait 7 s for a successor. All that it acknowledged is in its log. */
     public void kill() throws InterruptedException {
         prepare();
-        node.services().killAndStop(node.service());
+        guard().before(() -> node.services().killAndStop(node.service()));
+    }
+
+    /** Like {@link #apply}, for a caller that counts the votes in its own way. */
+    void stopAfter(RecentCheck check) throws InterruptedException {
+        prepare();
+        check.before(() -> node.services().stop(node.service()));
+    }
+
+    private RecentCheck guard() {
+        return cluster.map(all -> new StopGuard(all, this::count).check()).orElseGet(StopGuard::ofLock);
     }
 
     /** In an outage, no running member remains that has the data. */
     private void prepare() throws InterruptedException {
         Optional<StepState.Blocked> refusal = refusalOfLoss();
-        if (refusal.isEmpty() && cluster.isPresent() && node.state() == State.RUNNING) {
-            refusal = refusal();
-        }
         if (refusal.isPresent()) {
             throw refusal.get().failure();
         }

@@ -118,6 +118,7 @@ record VoteGuard(Connections connections) {
         }
         if (invocation.interactive()) {
             confirmRemoval(invocation, leaving.get(), state.get());
+            requireNoWorse(leaving.get(), state.get());
         }
         return state.get().members().stream()
                 .filter(other -> other.member().id() != id && other.votes() && other.healthy())
@@ -126,6 +127,18 @@ record VoteGuard(Connections connections) {
                 .findFirst()
                 .map(client::at)
                 .orElse(client);
+    }
+
+    /** The question may have been open for a long time. */
+    private void requireNoWorse(MemberState leaving, ClusterState shown) throws InterruptedException {
+        long id = leaving.member().id();
+        if (!QuorumPolicy.mayLeave(shown, id).allowed()) {
+            return;
+        }
+        Optional<QuorumPolicy.Decision> now = probed().map(state -> QuorumPolicy.mayLeave(state, id));
+        if (now.isPresent() && !now.get().allowed()) {
+            throw now.get().refusal().failure();
+        }
     }
 
     /**

@@ -9,9 +9,11 @@ import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.RecentCheck;
 import dev.quorate.change.step.member.MoveLeader;
 import dev.quorate.change.step.member.QuorumPolicy;
 import dev.quorate.change.step.member.RollingGate;
+import dev.quorate.change.step.member.StopGuard;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
@@ -178,11 +180,12 @@ final class DefragmentMember implements Step {
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            ClusterState before = RunningCluster.probe(client);
-            MemberState self = self(before).orElseThrow();
+            var guard = new StopGuard(cluster, () -> Optional.of(count(client)));
+            guard.check().pass();
+            MemberState self = guard.counted().flatMap(this::self).orElseThrow();
             Endpoint endpoint = self.endpoint().orElseThrow();
-            MoveLeader.handOver(client, before, self.member().name());
-            defragment(endpoint);
+            defragment(endpoint, guard.check());
+            ClusterState before = guard.counted().orElseThrow();
             await(client, before);
             long size = client.maintenance().status(endpoint).dbSize();
             long former = self.status().map(EndpointStatus::dbSize).orElse(size);
@@ -191,11 +194,21 @@ final class DefragmentMember implements Step {
         }
     }
 
-    private void defragment(Endpoint endpoint) {
+    /** Also moves the leadership away. */
+    private ClusterState count(EtcdClient client) throws InterruptedException {
+        ClusterState state = cluster.afterElection(client);
+        if (judge(state) instanceof StepState.Blocked refusal) {
+            throw refusal.failure();
+        }
+        MoveLeader.handOver(client, state, self(state).orElseThrow().member().name());
+        return state;
+    }
+
+    private void defragment(Endpoint endpoint, RecentCheck check) throws InterruptedException {
         Timeouts timeouts = new Timeouts(cluster.settings().timeouts().dial(), TIMEOUT);
         try (EtcdClient longTimeoutClient =
                 cluster.clients().connect(cluster.settings().withTimeouts(timeouts))) {
-            longTimeoutClient.maintenance().defragment(endpoint);
+            check.before(() -> longTimeoutClient.maintenance().defragment(endpoint));
         }
     }
 
