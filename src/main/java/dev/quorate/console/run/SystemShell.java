@@ -4,8 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.JobScope;
-import dev.quorate.base.time.Polling;
-import dev.quorate.base.time.Sleeper;
+import dev.quorate.kernel.command.ProcessTree;
 import dev.quorate.kernel.output.RawText;
 import java.io.File;
 import java.io.IOException;
@@ -15,7 +14,6 @@ import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,33 +128,7 @@ final class SystemShell implements AutoCloseable {
      */
     @Override
     public void close() {
-        if (!process.isAlive()) {
-            return;
-        }
-        // Process.destroy would also close the input, and so wait for a writer that a full pipe holds up.
-        List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                .toList();
-        all.forEach(ProcessHandle::destroy);
-        boolean interrupted = Thread.interrupted();
-        interrupted |= awaitEnd(all);
-        all.forEach(ProcessHandle::destroyForcibly);
-        interrupted |= awaitEnd(all);
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Not only for the shell: a pager that outlives it would read what is typed at the next prompt. Returns whether it was interrupted. */
-    private static boolean awaitEnd(List<ProcessHandle> processes) {
-        try {
-            // A process that has exited but has not been reaped has no command.
-            new Polling(Sleeper.real(), GRACE, Duration.ofMillis(5))
-                    .until(() -> processes.stream()
-                            .noneMatch(each ->
-                                    each.isAlive() && each.info().command().isPresent()));
-            return false;
-        } catch (InterruptedException _) {
-            return true;
-        }
+        // Not only the shell: a pager that outlives it would read what is typed at the next prompt.
+        ProcessTree.stop(process, GRACE);
     }
 }

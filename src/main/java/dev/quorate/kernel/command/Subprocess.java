@@ -11,9 +11,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -22,10 +22,11 @@ import java.util.stream.Stream;
  */
 public final class Subprocess implements AutoCloseable {
 
-    private static final long GRACE_SECONDS = 1;
+    private static final Duration GRACE = Duration.ofSeconds(1);
 
     private final Process process;
     private final Thread output;
+    private boolean stopped;
 
     private Subprocess(Process process, OutputStream to) {
         this.process = process;
@@ -78,25 +79,22 @@ public final class Subprocess implements AutoCloseable {
         }
     }
 
-    @Override
-    public void close() {
-        try {
-            if (process.isAlive()) {
-                end();
-            } else {
-                output.join();
-            }
-        } catch (InterruptedException e) {
-            process.destroyForcibly();
-            Thread.currentThread().interrupt();
-        }
+    /** Stops the program and its child processes, and waits for that. Any thread may call it. */
+    public synchronized void stop() {
+        stopped |= process.isAlive();
+        ProcessTree.stop(process, GRACE);
     }
 
-    private void end() throws InterruptedException {
-        process.destroy();
-        if (!process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
-            process.destroyForcibly();
-            process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS);
+    @Override
+    public synchronized void close() {
+        if (stopped || process.isAlive()) {
+            stop();
+            return;
+        }
+        try {
+            output.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -8,37 +8,64 @@ import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A lease that is kept alive until it is closed. It survives the failure of members: it is lost only if no member renewed it
- * during its whole time to live, or if it was revoked.
+ * for nearly its whole time to live, or if it was revoked.
  */
 final class LeaseSession implements AutoCloseable {
 
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(250);
 
+    /** The loss is declared this long before the lease can expire, so that its holder has stopped by then. */
+    private static final Duration MAX_MARGIN = Duration.ofSeconds(1);
+
     private final Leases leases;
     private final long id;
     private final Duration ttl;
-    private final CompletableFuture<@Nullable Void> lost = new CompletableFuture<>();
-    private final Thread renewal;
-    private volatile long renewed = System.nanoTime();
+    private final CompletableFuture<OperatorException> lost = new CompletableFuture<>();
+    private final List<Thread> threads = new ArrayList<>();
 
-    private LeaseSession(Leases leases, Granted granted) {
+    /** When the last successful request was sent; etcd counts the time to live from some later moment. */
+    private volatile long renewed;
+
+    private LeaseSession(Leases leases, Granted granted, long asked) {
         this.leases = leases;
         this.id = granted.id();
         this.ttl = Duration.ofSeconds(granted.ttl());
-        this.renewal = Thread.ofVirtual().name("lease").unstarted(this::renew);
+        this.renewed = asked;
     }
 
     /** @param ttl in seconds; etcd may grant a longer one */
     static LeaseSession open(Leases leases, long ttl) {
-        LeaseSession session = new LeaseSession(leases, leases.grant(ttl, 0));
-        session.renewal.start();
+        long asked = System.nanoTime();
+        LeaseSession session = new LeaseSession(leases, leases.grant(ttl, 0), asked);
+        session.start(session::renew);
+        session.start(session::awaitExpiry);
         return session;
+    }
+
+    /** Waits until the session is lost, and returns why. */
+    @FunctionalInterface
+    interface LossWatch {
+        OperatorException await() throws InterruptedException;
+    }
+
+    /** Runs {@code watch} until the session is closed. */
+    void start(LossWatch watch) {
+        threads.add(Thread.ofVirtual().name("lease").start(() -> {
+            try {
+                lost.complete(watch.await());
+            } catch (InterruptedException | Interruption _) {
+                Thread.currentThread().interrupt(); // closed
+            }
+        }));
     }
 
     long id() {
@@ -50,10 +77,15 @@ final class LeaseSession implements AutoCloseable {
         var _ = lost.thenRun(action);
     }
 
+    /** Why the session is lost; empty if it is not. */
+    Optional<OperatorException> loss() {
+        return lost.isDone() ? Optional.of(lost.join()) : Optional.empty();
+    }
+
     /** @throws OperatorException if the lease is lost */
     void requireAlive() {
         if (lost.isDone()) {
-            throw expired();
+            throw lost.join();
         }
     }
 
@@ -64,13 +96,12 @@ final class LeaseSession implements AutoCloseable {
      */
     void holdUntilInterrupted() {
         try {
-            lost.get();
-        } catch (InterruptedException e) {
-            return; // the interrupt flag stays cleared: the lock must still be released
+            throw lost.get();
+        } catch (InterruptedException _) {
+            // The interrupt flag stays cleared: the lock must still be released.
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         }
-        throw expired();
     }
 
     OperatorException expired() {
@@ -80,43 +111,42 @@ final class LeaseSession implements AutoCloseable {
                 "run endpoint status; specify a longer --ttl to survive longer outages");
     }
 
-    private void renew() {
-        try {
-            while (!overdue() && !renewedUntilGone()) {
+    /** Renews the lease until etcd says that it is gone. */
+    private OperatorException renew() throws InterruptedException {
+        while (!lost.isDone()) {
+            long sent = System.nanoTime();
+            try {
+                if (leases.keepAliveOnce(id).ttl() <= 0) {
+                    break;
+                }
+                renewed = sent;
+                Sleeper.real().sleep(ttl.dividedBy(3));
+            } catch (OperatorException _) {
                 Sleeper.real().sleep(BETWEEN_TRIES);
             }
-            lost.complete(null);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // closed
         }
+        return expired();
     }
 
-    /** Renews the lease until it is gone; returns false if a renewal failed, because the lease may still exist. */
-    private boolean renewedUntilGone() throws InterruptedException {
-        try {
-            leases.keepAlive(id, kept -> {
-                renewed = System.nanoTime();
-                return true;
-            });
-            return true;
-        } catch (Interruption e) {
-            throw new InterruptedException();
-        } catch (OperatorException e) {
-            return false;
+    /** Has a thread of its own, because a renewal can wait for longer than the lease lasts. */
+    private OperatorException awaitExpiry() throws InterruptedException {
+        Duration safe = ttl.minus(Collections.min(List.of(MAX_MARGIN, ttl.dividedBy(4))));
+        while (true) {
+            Duration left = safe.minusNanos(System.nanoTime() - renewed);
+            if (!left.isPositive()) {
+                return expired();
+            }
+            Sleeper.real().sleep(left);
         }
-    }
-
-    private boolean overdue() {
-        return Duration.ofNanos(System.nanoTime() - renewed).compareTo(ttl) > 0;
     }
 
     @Override
     public void close() {
-        renewal.interrupt();
+        threads.forEach(Thread::interrupt);
         try {
             leases.revoke(id);
         } catch (FailureException e) {
-            lost.complete(null); // if the lease still exists, it expires at the end of its time to live
+            lost.complete(expired()); // if the lease still exists, it expires at the end of its time to live
         }
     }
 }

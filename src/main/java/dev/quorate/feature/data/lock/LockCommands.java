@@ -48,6 +48,7 @@ public record LockCommands(Connections connections, boolean asEtcdctl) implement
                         .effect(Effect.WRITES)
                         .details("""
                             The command receives ETCD_LOCK_KEY and ETCD_LOCK_REV in its environment. Quorate exits with the command's exit status.
+                            If the lock is lost, or etcd cannot be reached until it may expire, Quorate stops the command and fails.
 
                               lock backup
                               lock backup -- sh -c 'pg_dump app > app.sql'
@@ -79,7 +80,7 @@ public record LockCommands(Connections connections, boolean asEtcdctl) implement
         List<String> command = invocation.get(COMMAND);
         try (LeaseSession session = LeaseSession.open(client.leases(), ttl);
                 QueuePosition place = QueuePosition.take(new Queue(invocation.get(LOCK)), client, session, "")) {
-            RangeResponse held = place.awaitTurn(invocation);
+            RangeResponse held = acquire(place, invocation);
             if (command.isEmpty()) {
                 invocation.print(RangeView.of(held, invocation.hex()));
                 hold(session, invocation, "You hold the lock. Press Ctrl-C to release it.");
@@ -99,9 +100,17 @@ public record LockCommands(Connections connections, boolean asEtcdctl) implement
         }
         try (LeaseSession session = LeaseSession.open(client.leases(), DEFAULT_TTL);
                 QueuePosition place = QueuePosition.take(queue, client, session, proposal.get())) {
-            invocation.print(RangeView.of(place.awaitTurn(invocation), invocation.hex()));
+            invocation.print(RangeView.of(acquire(place, invocation), invocation.hex()));
             hold(session, invocation, "You are the leader. Press Ctrl-C to resign.");
         }
+    }
+
+    private RangeResponse acquire(QueuePosition place, Invocation invocation) throws InterruptedException {
+        RangeResponse held = place.awaitTurn(invocation);
+        if (!asEtcdctl) {
+            place.watchKey();
+        }
+        return held;
     }
 
     private static void hold(LeaseSession session, Invocation invocation, String forPerson)

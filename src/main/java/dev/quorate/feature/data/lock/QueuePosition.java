@@ -14,11 +14,20 @@ import dev.quorate.adapter.etcd.RangeResponse;
 import dev.quorate.adapter.etcd.TxnRequest;
 import dev.quorate.adapter.etcd.TxnResponse;
 import dev.quorate.adapter.etcd.UnexpectedResponse;
+import dev.quorate.adapter.etcd.WatchRequest;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.Quoting;
+import java.time.Duration;
 import java.util.List;
 
 /** A position in the queue for a lock or an election. Closing it leaves the queue. */
 final class QueuePosition implements AutoCloseable {
+
+    private static final Duration BETWEEN_CHECKS = Duration.ofMillis(100);
 
     private final Queue queue;
     private final EtcdClient client;
@@ -70,6 +79,35 @@ final class QueuePosition implements AutoCloseable {
         return probe();
     }
 
+    /** Makes the session count as lost once this key is gone: the next client then has its turn, even if the lease is alive. */
+    void watchKey() {
+        session.start(() -> {
+            awaitDeletion();
+            return OperatorException.of(
+                    ExitCode.ERROR,
+                    "session expired: its lease was revoked, or its key " + key.word() + " was deleted",
+                    "to see who has taken over, run get " + Quoting.of(queue.name() + "/") + " --prefix");
+        });
+    }
+
+    private void awaitDeletion() throws InterruptedException {
+        while (true) {
+            try {
+                RangeResponse now = client.keys().range(RangeRequest.of(KeyRange.single(key)));
+                if (now.keyValues().stream().noneMatch(own -> own.createRevision() == takenAt())) {
+                    return;
+                }
+                var request =
+                        new WatchRequest(KeyRange.single(key), now.header().revision() + 1, false, false);
+                new WatchUntil(client.watches(), request, ElectionObserver::isDeletion).await(_ -> {});
+            } catch (OperatorException e) {
+                // If the cluster stays unreachable, the lease runs out.
+                Tolerated.failure("watch " + key.word(), e);
+            }
+            Sleeper.real().sleep(BETWEEN_CHECKS);
+        }
+    }
+
     /** The revision at which this position was created. */
     long takenAt() {
         return taken.header().revision();
@@ -96,7 +134,7 @@ final class QueuePosition implements AutoCloseable {
 
     @Override
     public void close() {
-        if (left) {
+        if (left || session.loss().isPresent()) {
             return;
         }
         left = true;

@@ -35,9 +35,7 @@ class LeaseSessionTest {
 
         @Override
         public void keepAlive(long id, Predicate<KeptAlive> listener) {
-            if (renewals.incrementAndGet() == 1) {
-                throw OperatorException.of(ExitCode.ERROR, "etcdserver: request timed out");
-            }
+            throw new UnsupportedOperationException("a session times each renewal");
         }
 
         @Override
@@ -62,7 +60,10 @@ class LeaseSessionTest {
 
         @Override
         public KeptAlive keepAliveOnce(long id) {
-            throw new UnsupportedOperationException("a session renews its lease all the time");
+            if (renewals.incrementAndGet() == 1) {
+                throw OperatorException.of(ExitCode.ERROR, "etcdserver: request timed out");
+            }
+            return new KeptAlive(HEADER, id, 0);
         }
     }
 }

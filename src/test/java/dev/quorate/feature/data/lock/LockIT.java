@@ -31,6 +31,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Locks and elections among ours and those of etcdctl, on a cluster that loses members. */
 class LockIT {
@@ -155,6 +157,48 @@ class LockIT {
         assertThat(queue("x")).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"lease revoked", "key deleted", "no quorum"})
+    void stopsTheCommandAndItsChildWhenTheLockIsLost(String cause) throws Exception {
+        Path child = home.resolve("child");
+        Running ours = program()
+                .start(
+                        "lock",
+                        "x",
+                        "--ttl",
+                        "5",
+                        "--",
+                        "sh",
+                        "-c",
+                        "trap '' TERM; sleep 20 & echo $! >\"$0.new\"; mv \"$0.new\" \"$0\"; wait; echo went on",
+                        child.toString());
+        ours.await("the command runs").until(() -> Files.exists(child));
+        KeyValue held = queue("x").getFirst();
+
+        switch (cause) {
+            case "lease revoked" -> client.leases().revoke(held.lease());
+            case "key deleted" -> program().succeeds("del", held.key().word());
+            default -> List.of(0, 1).forEach(index -> etcd.server(index).kill());
+        }
+
+        assertThat(ours.result().status()).isEqualTo(1);
+        assertThat(ours.result().output()).isEmpty();
+        assertThat(ours.result().errorText()).contains("the lock was lost, so the command was stopped");
+        assertThat(ProcessHandle.of(Long.parseLong(Files.readString(child).strip()))
+                        .flatMap(process -> process.info().command()))
+                .isEmpty();
+    }
+
+    @Test
+    void aLeaderWhoseKeyIsDeletedFails() throws Exception {
+        Running leader = program().start("elect", "e", "one");
+        awaitLines(leader, 2);
+
+        program().succeeds("del", queue("e").getFirst().key().word());
+
+        assertThat(leader.result().status()).isEqualTo(1);
+    }
+
     @Test
     void leavesTheQueueWhenInterrupted() throws Exception {
         LoggedProcess theirs = etcdctl("lock", "x");
@@ -171,7 +215,7 @@ class LockIT {
 
     @Test
     void holdsALockThoughMembersDie() throws Exception {
-        Running ours = program().start("lock", "x", "--ttl", "4");
+        Running ours = program().start("lock", "x", "--ttl", "9");
         awaitQueue(ours, "x", 1);
 
         for (int i = 0; i < 3; i++) {
