@@ -1,9 +1,11 @@
 package dev.quorate.backup.history;
 
+import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.Keys;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.etcd.Watches;
 import dev.quorate.backup.destination.BackupDestination;
 import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.destination.RestorePoint;
@@ -30,11 +32,11 @@ public record ClusterPast(ContinuousBackups backups, SeenRevisions seen, Clock c
     /**
      * @param range the keys that will be read; the user needs no permission for others
      * @param notes are told which revision is used, and how exact that is
-     * @throws OperatorException if the revision is not known, or nothing has it any more
+     * @throws OperatorException if the state of these keys at that time is not known, or nothing has it any more
      */
-    public PastKeys at(PointInTime typed, Keys keys, KeyRange range, Consumer<String> notes)
+    public PastKeys at(PointInTime typed, EtcdClient client, KeyRange range, Consumer<String> notes)
             throws InterruptedException {
-        return new Search(typed.instant(clock), keys, range, notes).find();
+        return new Search(typed.instant(clock), client, range, notes).find();
     }
 
     /** Finds keys of the past in a snapshot or a place that the operator names. */
@@ -46,6 +48,7 @@ public record ClusterPast(ContinuousBackups backups, SeenRevisions seen, Clock c
 
         private final Instant time;
         private final Keys keys;
+        private final Watches watches;
         private final RangeRequest probe;
         private final Consumer<String> notes;
         private final ResponseHeader now;
@@ -53,9 +56,10 @@ public record ClusterPast(ContinuousBackups backups, SeenRevisions seen, Clock c
         /** The last that backups saw before the time, if they missed the time itself. */
         private final List<RevisionBounds> earlier = new ArrayList<>();
 
-        Search(Instant time, Keys keys, KeyRange range, Consumer<String> notes) {
+        Search(Instant time, EtcdClient client, KeyRange range, Consumer<String> notes) {
             this.time = time;
-            this.keys = keys;
+            this.keys = client.keys();
+            this.watches = client.watches();
             this.probe = RangeRequest.of(range).withCountOnly(true);
             this.notes = notes;
             this.now = keys.range(probe).header();
@@ -71,8 +75,9 @@ public record ClusterPast(ContinuousBackups backups, SeenRevisions seen, Clock c
             }
             RevisionEstimate estimate =
                     seen.at(time, now.clusterId(), earlier, RevisionBounds.newest(clock.instant(), now.revision()));
-            notes.accept(estimate.text());
             if (isInHistory(estimate.revision())) {
+                new UndatedChanges(watches, probe.range(), estimate).requireNone();
+                notes.accept(estimate.text());
                 return PastKeys.inCluster(keys, estimate.revision());
             }
             String destination = destinations.stream()
@@ -116,7 +121,7 @@ public record ClusterPast(ContinuousBackups backups, SeenRevisions seen, Clock c
                     SnapshotPast.tell(destination, point, notes);
                     return Optional.of(PastKeys.inCluster(keys, point.revision()));
                 }
-                PastKeys rebuilt = SnapshotPast.of(destination, point, notes);
+                PastKeys rebuilt = SnapshotPast.of(destination, point.requireCertain(), notes);
                 inUse = true;
                 return Optional.of(rebuilt);
             } finally {

@@ -2,7 +2,6 @@ package dev.quorate.backup.history;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.time.DurationText;
 import dev.quorate.base.time.PointInTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,16 +64,26 @@ record RevisionEstimate(Instant time, RevisionBounds last, long highest) {
         return last.revision();
     }
 
-    /** For the operator: which revision is used, and how exact that is. */
+    boolean isExact() {
+        return highest == revision();
+    }
+
+    /** For the operator, if it is exact or the later revisions do not matter. */
     String text() {
-        String used = "%s: revision %d".formatted(PointInTime.text(time), revision());
-        if (highest == revision()) {
-            return used + " (exact)";
-        }
-        String doubtful = highest == revision() + 1
-                ? "Revision %d may also be from before that time, but is".formatted(highest)
-                : "Revisions %d to %d may also be from before that time, but are".formatted(revision() + 1, highest);
-        return "%s, which this machine saw %s earlier. %s not included"
-                .formatted(used, DurationText.rough(Duration.between(last.from(), time)), doubtful);
+        return "%s: revision %d (%s)"
+                .formatted(PointInTime.text(time), revision(), isExact() ? "exact" : "exact for these keys");
+    }
+
+    /** The failure if it is not exact. {@code more} continues its sentence. */
+    OperatorException refusal(String more) {
+        String undated = highest == revision() + 1
+                ? "revision " + highest + " was"
+                : "revisions %d to %d were".formatted(revision() + 1, highest);
+        return OperatorException.of(
+                ExitCode.MISSING,
+                "cannot tell whether %s written before or after %s%s".formatted(undated, PointInTime.text(time), more),
+                ("instead of --at, use --rev with the last revision to keep, from %d (this machine saw it at %s) to %d;"
+                                + " to record the times of future revisions, run snapshot follow")
+                        .formatted(revision(), PointInTime.text(last.from()), highest));
     }
 }

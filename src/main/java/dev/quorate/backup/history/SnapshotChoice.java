@@ -112,6 +112,9 @@ public record SnapshotChoice(ContinuousBackups backups, SeenRevisions seen, Cloc
         }
         long clusterId = Long.parseUnsignedLong(manifest.clusterId(), 16);
         RevisionEstimate estimate = seen.at(time, clusterId, List.of(), RevisionBounds.of(manifest));
+        if (!estimate.isExact()) {
+            throw estimate.refusal("");
+        }
         notes.accept(estimate.text());
         return estimate.revision();
     }

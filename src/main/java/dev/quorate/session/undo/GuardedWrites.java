@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Writes changes in transactions of many keys. A transaction succeeds only if all its keys are still in the state
@@ -42,7 +41,7 @@ final class GuardedWrites {
     private static final int MAX_KEY_SHOWN_LENGTH = 80;
 
     private final Keys keys;
-    private final Set<Long> leases;
+
     private final UndoJournal.Entry journal;
     private final List<KeyChange> batch = new ArrayList<>();
     private final List<Bytes> refused = new ArrayList<>();
@@ -50,10 +49,9 @@ final class GuardedWrites {
     private long written;
     private long revision;
 
-    /** @param leases that exist; a key with any other lease is written without one */
-    GuardedWrites(Keys keys, Set<Long> leases, UndoJournal.Entry journal) {
+    GuardedWrites(Keys keys, UndoJournal.Entry journal) {
         this.keys = keys;
-        this.leases = leases;
+
         this.journal = journal;
     }
 
@@ -100,7 +98,7 @@ final class GuardedWrites {
         while (!left.isEmpty()) {
             TxnResponse answer = keys.transact(new TxnRequest(
                     left.stream().map(GuardedWrites::unchanged).toList(),
-                    left.stream().map(this::write).toList(),
+                    left.stream().map(GuardedWrites::write).toList(),
                     left.stream().map(GuardedWrites::inspect).toList()));
             if (answer.succeeded()) {
                 written += left.size();
@@ -126,13 +124,12 @@ final class GuardedWrites {
         return change.before().map(KeyValue::modRevision).orElse(0L);
     }
 
-    private Operation write(KeyChange change) {
+    private static Operation write(KeyChange change) {
         if (change.after().isEmpty()) {
             return new Operation.Delete(new DeleteRequest(KeyRange.single(change.key()), false));
         }
         KeyValue after = change.after().get();
-        long lease = leases.contains(after.lease()) ? after.lease() : 0;
-        return new Operation.Put(PutRequest.of(change.key(), after.value()).withLease(lease));
+        return new Operation.Put(PutRequest.of(change.key(), after.value()).withLease(after.lease()));
     }
 
     private static Operation inspect(KeyChange change) {

@@ -33,9 +33,12 @@ public record KeyChange(Optional<KeyValue> before, Optional<KeyValue> after) {
                 && before.get().value().equals(after.get().value());
     }
 
-    /** The same change, after which the key has the lease that it had before. */
+    /** The same change, after which a key that existed has the lease that it had before. */
     KeyChange keepingLease() {
-        long lease = before.map(KeyValue::lease).orElse(0L);
+        return before.map(state -> withLease(state.lease())).orElse(this);
+    }
+
+    KeyChange withLease(long lease) {
         return new KeyChange(before, after.map(state -> new KeyValue(state.key(), state.value(), 0, 0, 0, lease)));
     }
 

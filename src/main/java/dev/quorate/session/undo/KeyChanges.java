@@ -47,7 +47,7 @@ public final class KeyChanges implements Iterable<KeyChange>, AutoCloseable {
             };
         }
 
-        /** The same changes for a state that has no leases: a key that exists keeps its lease. */
+        /** The same changes, except that a key that exists keeps its lease. */
         default Source keepingLeases() {
             return () -> {
                 KeyChanges all = open();

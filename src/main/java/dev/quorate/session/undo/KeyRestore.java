@@ -1,13 +1,12 @@
 package dev.quorate.session.undo;
 
 import dev.quorate.adapter.etcd.Bytes;
-import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.base.failure.Excerpt;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
@@ -19,14 +18,13 @@ import dev.quorate.kernel.output.View;
 import dev.quorate.model.application.PatroniSystemId;
 import dev.quorate.session.Connections;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 
 /**
  * Restores keys to another state: shows what would change, asks for confirmation, and writes the keys that nobody else has
@@ -36,7 +34,11 @@ import java.util.stream.Collectors;
  */
 public record KeyRestore(Connections connections, UndoJournal journal, Hint toContinue) {
 
-    /** Maximum number of keys or leases that a message names. */
+    /** Every command that calls {@link #run} or {@link #load} declares it. See {@link EndedLeases}. */
+    public static final Flag<Boolean> PERMANENT =
+            Flag.bool("permanent", "also write the keys whose leases have ended, as keys that never expire");
+
+    /** Maximum number of keys that a message names. */
     private static final int NAMED = 5;
 
     public KeyRestore(Connections connections, UndoJournal journal) {
@@ -51,11 +53,7 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
      *     written then
      */
     public void run(Invocation invocation, List<KeyChanges.Source> changes) {
-        run(
-                invocation,
-                changes,
-                "nothing to change: the keys already have those values",
-                preview -> preview.show(invocation.hex(), invocation::note));
+        run(invocation, changes, "nothing to change: the keys already have those values", false);
     }
 
     /** Like {@link #run}, for values from a file. A dry run prints all changes, so that they can be reviewed. */
@@ -64,40 +62,39 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
                 invocation,
                 List.of(changes),
                 "nothing to change: the cluster already has these keys and values",
-                preview -> {
-                    if (!invocation.dryRun()) {
-                        preview.show(invocation.hex(), invocation::note);
-                        return;
-                    }
-                    try (KeyChanges all = changes.open()) {
-                        invocation.print(new KeyChangesView(all, invocation.hex()));
-                    }
-                });
+                invocation.dryRun());
     }
 
-    private void run(
-            Invocation invocation, List<KeyChanges.Source> changes, String unchanged, Consumer<ChangePreview> show) {
+    private void run(Invocation invocation, List<KeyChanges.Source> changes, String unchanged, boolean printsAll) {
+        var leases = new EndedLeases(connections.client().leases(), invocation.get(PERMANENT));
         ChangePreview preview = new ChangePreview();
-        each(changes, preview::add);
+        each(changes, change -> preview.add(change, leases));
         if (preview.isEmpty()) {
-            invocation.note(unchanged);
+            invocation.note(preview.skipped()
+                    .map(skipped -> "nothing was changed; " + skipped)
+                    .orElse(unchanged));
             return;
         }
-        show.accept(preview);
+        if (printsAll) {
+            changes.forEach(source -> print(invocation, source, leases));
+        } else {
+            preview.show(invocation.hex(), invocation::note);
+        }
+        preview.skipped().ifPresent(invocation::note);
         preview.warnings.forEach(warning -> invocation.note("warning: " + warning));
         if (preview.addsKubernetesObjects()) {
             invocation.note(
                     "warning: Kubernetes can delete objects again if their owners were deleted too; kube restore prevents that");
         }
-        Set<Long> leases = leases(invocation, preview);
+
         if (invocation.dryRun()) {
             invocation.note(preview.summary("would be"));
             return;
         }
         new Confirmation(invocation).of(new Risk.Disruption(preview.summary("will be")));
-        GuardedWrites writes = write(invocation, leases, target -> {
+        GuardedWrites writes = write(invocation, target -> {
             preview.largest().ifPresent(target::requireAccepted);
-            each(changes, target::add);
+            each(changes, change -> leases.applyTo(change).ifPresent(target::add));
         });
         invocation.print(new RestoredKeysView(writes.written(), writes.refused()));
         requireNoneRefused(writes.refused());
@@ -109,9 +106,9 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
      */
     public record Written(Set<Bytes> refused, long revision) {}
 
-    /** Makes changes in their order and without leases, for a caller that has shown them and asked. */
+    /** Makes changes in their order, for a caller that has shown them and asked. */
     public Written write(Invocation invocation, List<KeyChange> changes) {
-        GuardedWrites writes = write(invocation, Set.of(), target -> changes.forEach(target::add));
+        GuardedWrites writes = write(invocation, target -> changes.forEach(target::add));
         return new Written(Set.copyOf(writes.refused()), writes.revision());
     }
 
@@ -123,26 +120,17 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
         }
     }
 
-    /** All leases that exist. A note names the leases that keys should have but that have ended. */
-    private Set<Long> leases(Invocation invocation, ChangePreview preview) {
-        if (preview.leases().isEmpty()) {
-            return Set.of();
+    private static void print(Invocation invocation, KeyChanges.Source source, EndedLeases leases) {
+        try (KeyChanges all = source.open()) {
+            Iterable<KeyChange> made = () -> StreamSupport.stream(all.spliterator(), false)
+                    .flatMap(change -> leases.applyTo(change).stream())
+                    .iterator();
+            invocation.print(new KeyChangesView(made, invocation.hex()));
         }
-        EtcdClient client = connections.client();
-        Set<Long> living = new HashSet<>(client.leases().list().ids());
-        String gone = preview.leases().stream()
-                .filter(lease -> !living.contains(lease))
-                .limit(NAMED)
-                .map(Long::toHexString)
-                .collect(Collectors.joining(", "));
-        if (!gone.isEmpty()) {
-            invocation.note("keys whose leases have expired are written without a lease: " + gone);
-        }
-        return living;
     }
 
-    private GuardedWrites write(Invocation invocation, Set<Long> leases, Consumer<GuardedWrites> changes) {
-        GuardedWrites writes = new GuardedWrites(connections.client().keys(), leases, journal.begin());
+    private GuardedWrites write(Invocation invocation, Consumer<GuardedWrites> changes) {
+        GuardedWrites writes = new GuardedWrites(connections.client().keys(), journal.begin());
         try {
             changes.accept(writes);
             writes.flush();
@@ -161,15 +149,20 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
         if (refused.isEmpty()) {
             return;
         }
-        String named = refused.stream()
-                .limit(NAMED)
-                .map(key -> Quoting.of(key.unsafeArray()))
-                .collect(Collectors.joining(", "));
         throw OperatorException.of(
                 ExitCode.ERROR,
-                "these keys were skipped because another client changed them in the meantime: " + named
-                        + (refused.size() > NAMED ? " and " + (refused.size() - NAMED) + " more" : ""),
+                "these keys were skipped because another client changed them in the meantime: "
+                        + named(refused, refused.size()),
                 "to see what happened to a key, run kv history KEY");
+    }
+
+    /** @param first of {@code count} keys */
+    private static String named(List<Bytes> first, long count) {
+        return first.stream()
+                        .limit(NAMED)
+                        .map(key -> Quoting.of(key.unsafeArray()))
+                        .collect(Collectors.joining(", "))
+                + (count > NAMED ? " and " + (count - NAMED) + " more" : "");
     }
 
     /**
@@ -211,14 +204,23 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
         private static final int MAX_LINE_LENGTH = 160;
 
         private final List<KeyChange> first = new ArrayList<>();
-        private final Set<Long> leases = new TreeSet<>();
+        private final List<Bytes> firstSkipped = new ArrayList<>();
         private final List<String> warnings = new ArrayList<>();
         private Optional<KeyChange> largest = Optional.empty();
         private long written;
         private long deleted;
         private long addedObjects;
 
-        void add(KeyChange change) {
+        private long skipped;
+
+        void add(KeyChange change, EndedLeases leases) {
+            if (leases.skips(change) && ++skipped <= NAMED) {
+                firstSkipped.add(change.key());
+            }
+            leases.applyTo(change).ifPresent(this::add);
+        }
+
+        private void add(KeyChange change) {
             if (largest.isEmpty() || change.size() > largest.get().size()) {
                 largest = Optional.of(change);
             }
@@ -233,7 +235,7 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
             if (change.kind() == KeyChange.Kind.ADDED && change.isOfKubernetes()) {
                 addedObjects++;
             }
-            change.after().map(KeyValue::lease).filter(lease -> lease != 0).ifPresent(leases::add);
+
             if (change.before().isPresent() && change.after().isPresent()) {
                 PatroniSystemId.warning(change.before().get(), change.after().get())
                         .ifPresent(warnings::add);
@@ -252,9 +254,13 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
             return written + deleted == 0;
         }
 
-        /** The leases that the written keys should have. */
-        Set<Long> leases() {
-            return leases;
+        /** The note about the keys whose leases have ended, if there are any. */
+        Optional<String> skipped() {
+            return skipped == 0
+                    ? Optional.empty()
+                    : Optional.of(
+                            "skipping keys whose leases have ended: %s; to write them as keys that never expire, add --permanent"
+                                    .formatted(named(firstSkipped, skipped)));
         }
 
         /** Shows the first changes as {@code kv diff} does, with long lines cut. */

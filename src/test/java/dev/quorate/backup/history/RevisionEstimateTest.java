@@ -18,8 +18,8 @@ class RevisionEstimateTest {
         RevisionEstimate withinTheSecond = RevisionEstimate.of(second(400).plusMillis(500), sightings, PRESENT);
 
         assertThat(withinTheSecond.revision()).isEqualTo(10);
-        assertThat(withinTheSecond.text())
-                .endsWith("saw 4m earlier. Revisions 11 to 90 may also be from before that time, but are not included");
+        assertThat(withinTheSecond.refusal(""))
+                .hasMessageStartingWith("cannot tell whether revisions 11 to 90 were written before");
         assertThat(RevisionEstimate.of(second(401), sightings, PRESENT).revision())
                 .isEqualTo(20);
     }

@@ -43,7 +43,7 @@ record ObjectSources(
     }
 
     ObjectRestore atTime(PointInTime time, boolean overwrite) throws InterruptedException {
-        try (PastKeys keys = past.at(time, client.keys(), KeyRange.prefix(Bytes.of(now.prefix())), notes)) {
+        try (PastKeys keys = past.at(time, client, KeyRange.prefix(Bytes.of(now.prefix())), notes)) {
             return keys instanceof SnapshotPast snapshot
                     ? from(snapshot, overwrite)
                     : atRevision(keys.revision(), overwrite);

@@ -131,7 +131,7 @@ public final class KeyHistoryCommands implements CommandGroup {
                             : revisions(invocation).after());
         }
         return index < times.size()
-                ? past.get().at(times.get(index), keys, range, invocation::note)
+                ? past.get().at(times.get(index), connections.client(), range, invocation::note)
                 : PastKeys.inCluster(keys, 0);
     }
 

@@ -62,13 +62,13 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
                           kv revert --last
 
                         With a continuous backup (snapshot follow), --at is exact, and also works after a compaction. Without
-                        one, --at uses the revisions that this machine has recorded, and reports how exact the result is.
+                        one, it is refused if this machine cannot tell which changes of the keys came before that time.
 
                         --last undoes the last put, del, txn, kv import, snapshot put-back or kv revert from this machine,
                         provided that etcd still has the revision before it. Running it again undoes the undo.
                         """)
                 .arguments(KEY)
-                .flags(PREFIX, REVISION, ClusterPast.AT, LAST, FILE)
+                .flags(PREFIX, REVISION, ClusterPast.AT, LAST, FILE, KeyRestore.PERMANENT)
                 .effect(Effect.DESTROYS)
                 .inScripts(Reversion::requireWhole);
     }
@@ -133,9 +133,17 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
             return;
         }
         Bytes key = Bytes.of(invocation.get(KEY).get());
-        try (PastKeys earlier = earlier(invocation, keys, key)) {
-            KeyRange range = meansPrefix(invocation, keys, key, earlier) ? KeyRange.prefix(key) : KeyRange.single(key);
-            restore.run(invocation, List.of(KeyChanges.fromNow(keys, range, () -> earlier.read(range))));
+        KeyRange named = invocation.get(PREFIX) ? KeyRange.prefix(key) : KeyRange.single(key);
+        try (PastKeys earlier = earlier(invocation, named)) {
+            if (!isOnlyPrefix(invocation, keys, key, earlier)) {
+                restore.run(invocation, List.of(KeyChanges.fromNow(keys, named, () -> earlier.read(named))));
+                return;
+            }
+        }
+        // A time can be exact for one key, but not for the prefix.
+        KeyRange below = KeyRange.prefix(key);
+        try (PastKeys earlier = earlier(invocation, below)) {
+            restore.run(invocation, List.of(KeyChanges.fromNow(keys, below, () -> earlier.read(below))));
         }
     }
 
@@ -157,16 +165,12 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
         return connections.client().membership().list(false).header().clusterId();
     }
 
-    private PastKeys earlier(Invocation invocation, Keys keys, Bytes key) throws InterruptedException {
+    private PastKeys earlier(Invocation invocation, KeyRange range) throws InterruptedException {
         Optional<PointInTime> time = invocation.get(ClusterPast.AT);
         return time.isPresent()
-                ? past.get()
-                        .at(
-                                time.get(),
-                                keys,
-                                invocation.get(PREFIX) ? KeyRange.prefix(key) : KeyRange.single(key),
-                                invocation::note)
-                : PastKeys.inCluster(keys, invocation.get(REVISION).orElseThrow());
+                ? past.get().at(time.get(), connections.client(), range, invocation::note)
+                : PastKeys.inCluster(
+                        connections.client().keys(), invocation.get(REVISION).orElseThrow());
     }
 
     /**
@@ -174,11 +178,11 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
      *
      * @throws OperatorException if nobody would be asked
      */
-    private static boolean meansPrefix(Invocation invocation, Keys keys, Bytes key, PastKeys earlier) {
+    private static boolean isOnlyPrefix(Invocation invocation, Keys keys, Bytes key, PastKeys earlier) {
         if (invocation.get(PREFIX)
                 || hasKeys(keys, KeyRange.single(key), earlier)
                 || !hasKeys(keys, KeyRange.prefix(key), earlier)) {
-            return invocation.get(PREFIX);
+            return false;
         }
         String found = Quoting.of(key.unsafeArray()) + " is not a key, but other keys have this prefix";
         if (!invocation.interactive() || invocation.assumeYes()) {

@@ -76,7 +76,11 @@ public record SnapshotChangeCommands(
                                   snapshot put-back /backups/prod /app/ --prefix --at 10:42
                                 """)
                         .arguments(SnapshotCommands.FILE_OR_DESTINATION, SnapshotContentCommands.KEY)
-                        .flags(SnapshotContentCommands.PREFIX, ClusterPast.AT, SnapshotContentCommands.REVISION)
+                        .flags(
+                                SnapshotContentCommands.PREFIX,
+                                ClusterPast.AT,
+                                SnapshotContentCommands.REVISION,
+                                KeyRestore.PERMANENT)
                         .runs(this::putBack));
     }
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -141,7 +142,7 @@ class KeyHistoryIT {
     }
 
     @Test
-    void writesAKeyWithoutItsLeaseOnceThatHasEnded() {
+    void bringsAKeyBackAfterItsLeaseHasEndedOnlyOnRequest() {
         String lease = program(home).run("lease", "grant", "600").output().split(" ")[1];
         program(home).run("put", "/leased", "v", "--lease=" + lease);
         other().succeeds("lease", "revoke", lease);
@@ -157,10 +158,53 @@ class KeyHistoryIT {
         other().succeeds("lease", "revoke", living);
         Result back = program(home).run("kv", "revert", "/leased", "--rev=" + (revision + 1), "--yes");
 
-        assertThat(back.error())
-                .contains("keys whose leases have expired are written without a lease: "
-                        + Long.toHexString(Long.parseLong(living, 16)));
-        assertThat(program(home).run("get", "/leased", "-w", "json").output()).doesNotContain("\"lease\":");
+        assertThat(back.errorText()).contains("skipping keys whose leases have ended: /leased", "--permanent");
+        assertThat(values("/leased")).isEmpty();
+
+        program(home).succeeds("kv", "revert", "/leased", "--rev=" + (revision + 1), "--permanent", "--yes");
+
+        assertThat(program(home).run("get", "/leased", "-w", "json").output())
+                .contains("\"kvs\"")
+                .doesNotContain("\"lease\":");
+    }
+
+    @Test
+    void neitherAnUndoNorAFileMakesALeasedKeyPermanent() throws Exception {
+        String lease = program(home).run("lease", "grant", "600").output().split(" ")[1];
+        program(home).succeeds("put", "/ended/lock", "held", "--lease=" + lease);
+        program(home).succeeds("put", "/ended/plain", "kept");
+        for (String format : List.of("json", "jsonl")) {
+            Files.writeString(
+                    home.resolve("get." + format),
+                    program(home)
+                            .succeeds("get", "/ended/", "--prefix", "-w", format)
+                            .output());
+        }
+        program(home).succeeds("kv", "export", "/ended/", home + "/keys.yaml");
+        program(home).succeeds("kv", "export", "/ended/", home + "/keys.json");
+        program(home).succeeds("snapshot", "save", home + "/keys.db");
+        program(home).succeeds("del", "/ended/", "--prefix", "--yes");
+        program(home).succeeds("kv", "import", home + "/keys.yaml", "--yes");
+
+        assertThat(program(home)
+                        .succeeds("lease", "timetolive", lease, "--keys")
+                        .output())
+                .contains("/ended/lock");
+
+        program(home).succeeds("del", "/ended/", "--prefix", "--yes");
+        other().succeeds("lease", "revoke", lease);
+        for (String command : List.of(
+                "kv revert --last",
+                "kv import DIR/keys.yaml",
+                "kv import DIR/keys.json",
+                "kv import DIR/get.json",
+                "kv import DIR/get.jsonl",
+                "snapshot put-back DIR/keys.db /ended/ --prefix")) {
+            program(home).succeeds((command.replace("DIR", home.toString()) + " --yes").split(" "));
+
+            assertThat(values("/ended/")).as(command).isEqualTo("kept\n");
+            program(home).succeeds("del", "/ended/plain");
+        }
     }
 
     @Test

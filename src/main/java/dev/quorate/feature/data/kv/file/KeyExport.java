@@ -42,7 +42,7 @@ record KeyExport(Connections connections) {
         return CommandSpec.named("kv export", "Writes the keys with a prefix to a JSON or YAML file")
                 .details("""
                         The extension of the file selects the format. Otherwise it is YAML, or JSON with -w json. All keys \
-                        are read at one revision. Binary keys and values are written in Base64. Leases are not exported. \
+                        are read at one revision. Binary keys and values are written in Base64. A key with a lease gets the ID of that lease. \
                         To load the file, use kv import.
                         """)
                 .example("kv export /app/ app.yaml")
@@ -78,8 +78,8 @@ record KeyExport(Connections connections) {
             throw KeyFileCommands.failed("cannot write " + file.orElse("to standard output"), e);
         }
         if (writer.leased() > 0) {
-            invocation.note("warning: leases are not exported, so " + keys(writer.leased())
-                    + " with a lease will not expire if imported into another cluster");
+            invocation.note(keys(writer.leased())
+                    + " with a lease can be imported only while that lease exists, or with --permanent");
         }
     }
 

@@ -20,6 +20,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -114,7 +116,7 @@ final class KeyFileReader {
                 response(entries);
                 return;
             }
-            KeyEntry entry = new KeyEntry(key, value(key), line);
+            KeyEntry entry = entry(key, line);
             if (plain || !printed.add(entry, parser.currentToken().isNumeric())) {
                 plain = true;
                 printed.release(entries);
@@ -162,7 +164,7 @@ final class KeyFileReader {
             int line = parser.currentTokenLocation().getLineNr();
             Bytes name = key();
             boolean number = parser.nextToken().isNumeric();
-            printed.add(new KeyEntry(name, value(name), line), number);
+            printed.add(entry(name, line), number);
         }
         return printed;
     }
@@ -200,7 +202,32 @@ final class KeyFileReader {
     }
 
     /** The parser is at the start of the value, or at the first field of an object. */
-    private Bytes value(Bytes key) throws IOException {
+    private KeyEntry entry(Bytes key, int line) throws IOException {
+        if (parser.currentToken().isScalarValue()) {
+            return new KeyEntry(key, scalar(key), line);
+        }
+        Map<String, Bytes> fields = new HashMap<>();
+        String name = parser.currentToken() == JsonToken.FIELD_NAME ? parser.currentName() : parser.nextFieldName();
+        while (name != null && !fields.containsKey(name) && parser.nextToken().isScalarValue()) {
+            fields.put(name, name.equals(KeyFileFormat.BINARY_VALUE) ? decoded(text()) : scalar(key));
+            name = parser.nextFieldName();
+        }
+        Bytes lease = fields.remove(KeyFileFormat.LEASE);
+        Bytes value = fields.getOrDefault(
+                KeyFileFormat.BINARY_VALUE, lease == null ? null : fields.get(KeyFileFormat.TEXT_VALUE));
+        if (name != null || value == null || fields.size() > 1) {
+            throw invalid(
+                    "the value of " + shown(key) + " is a list or an object, not text",
+                    "to store JSON or YAML in a key, put it in quotes; " + EXAMPLE);
+        }
+        if (lease != null && !lease.text().matches("\\p{XDigit}{1,16}")) {
+            throw invalid(
+                    "the lease of " + shown(key) + " is not a hexadecimal ID", "correct it, or export the key again");
+        }
+        return new KeyEntry(key, value, line, lease == null ? 0 : Long.parseUnsignedLong(lease.text(), 16));
+    }
+
+    private Bytes scalar(Bytes key) throws IOException {
         JsonToken token = parser.currentToken();
         if (token == JsonToken.VALUE_EMBEDDED_OBJECT) {
             return Bytes.wrap(parser.getBinaryValue());
@@ -210,20 +237,7 @@ final class KeyFileReader {
                     shown(key) + " has no value",
                     "write \"\" for an empty value, and use quotes for a value such as null or #fff");
         }
-        if (token.isScalarValue()) {
-            return Bytes.of(text());
-        }
-        if (KeyFileFormat.BINARY_VALUE.equals(
-                        token == JsonToken.FIELD_NAME ? parser.currentName() : parser.nextFieldName())
-                && parser.nextToken().isScalarValue()) {
-            Bytes value = decoded(text());
-            if (parser.nextToken() == JsonToken.END_OBJECT) {
-                return value;
-            }
-        }
-        throw invalid(
-                "the value of " + shown(key) + " is a list or an object, not text",
-                "to store JSON or YAML in a key, put it in quotes; " + EXAMPLE);
+        return Bytes.of(text());
     }
 
     private String text() throws IOException {

@@ -12,6 +12,9 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Writes keys as a key file, one after the other. */
 final class KeyFileWriter {
@@ -54,10 +57,29 @@ final class KeyFileWriter {
         return leased;
     }
 
+    /** The fields of the object that stands for the value; none for text without a lease. */
+    private static Map<String, String> fields(KeyValue key, Base64.Encoder encoder) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        if (HexDump.isBinary(key.value().unsafeArray())) {
+            fields.put(
+                    KeyFileFormat.BINARY_VALUE,
+                    encoder.encodeToString(key.value().unsafeArray()));
+        } else if (key.lease() != 0) {
+            fields.put(KeyFileFormat.TEXT_VALUE, key.value().text());
+        }
+        if (key.lease() != 0) {
+            fields.put(KeyFileFormat.LEASE, Long.toHexString(key.lease()));
+        }
+        return fields;
+    }
+
     private static String json(KeyValue key) {
-        String value = HexDump.isBinary(key.value().unsafeArray())
-                ? "{\"" + KeyFileFormat.BINARY_VALUE + "\": \"" + base64(key.value()) + "\"}"
-                : quoted(key.value().text());
+        Map<String, String> fields = fields(key, Base64.getEncoder());
+        String value = fields.isEmpty()
+                ? quoted(key.value().text())
+                : fields.entrySet().stream()
+                        .map(field -> quoted(field.getKey()) + ": " + quoted(field.getValue()))
+                        .collect(Collectors.joining(", ", "{", "}"));
         return "  " + quoted(name(key.key())) + ": " + value;
     }
 
@@ -68,11 +90,13 @@ final class KeyFileWriter {
     private static String yaml(KeyValue key) {
         String name = YamlText.word(name(key.key()));
         String start = name.length() > MAX_SIMPLE_KEY_LENGTH ? "? " + name + "\n:" : name + ":";
-        if (!HexDump.isBinary(key.value().unsafeArray())) {
+        Map<String, String> fields = fields(key, BASE64_LINES);
+        if (fields.isEmpty()) {
             return start + " " + YamlText.minimal(key.value().text(), 2) + "\n";
         }
-        String lines = BASE64_LINES.encodeToString(key.value().unsafeArray());
-        return start + "\n  " + KeyFileFormat.BINARY_VALUE + ": " + YamlText.minimal(lines, 4) + "\n";
+        return fields.entrySet().stream()
+                .map(field -> "  " + field.getKey() + ": " + YamlText.minimal(field.getValue(), 4) + "\n")
+                .collect(Collectors.joining("", start + "\n", ""));
     }
 
     private static String name(Bytes key) {

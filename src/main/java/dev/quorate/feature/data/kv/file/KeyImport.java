@@ -45,13 +45,13 @@ record KeyImport(Connections connections, UndoJournal journal, StateDirectory st
                 .sends("KV.Txn")
                 .details("""
                         Checks the whole file, shows the differences and asks for confirmation. --dry-run prints all \
-                        differences. Only keys that differ are written, and existing keys keep their leases. A large import \
+                        differences. Only keys that differ are written, and existing keys keep their leases. A key whose lease has ended is skipped. A large import \
                         takes several transactions. To undo it, run kv revert --last. The output of get -w json and get -w jsonl can be imported too.
                         """)
                 .example("kv import app.yaml")
                 .example("kv import app.yaml --prefix /app/ --delete")
                 .arguments(FILE)
-                .flags(PREFIX, DELETE)
+                .flags(PREFIX, DELETE, KeyRestore.PERMANENT)
                 .effect(Effect.DESTROYS)
                 .inScripts(KeyImport::requirePrefixToDelete);
     }
@@ -139,6 +139,6 @@ record KeyImport(Connections connections, UndoJournal journal, StateDirectory st
                 new ResponseHeader(0, 0, 0, 0),
                 0,
                 false,
-                new MappedRows<>(entries, entry -> new KeyValue(entry.key(), entry.value(), 0, 0, 0, 0)));
+                new MappedRows<>(entries, entry -> new KeyValue(entry.key(), entry.value(), 0, 0, 0, entry.lease())));
     }
 }

@@ -21,11 +21,13 @@ final class PrintedKey {
 
     private final Map<String, KeyEntry> fields = new LinkedHashMap<>();
     private boolean base64;
+    private boolean decimalLease;
 
     /** Returns false if {@code get} prints no such field, or if it occurs twice. */
     boolean add(KeyEntry field, boolean number) {
         String name = field.key().text();
         base64 |= number && name.equals("mod_revision");
+        decimalLease |= number && name.equals("lease");
         return NAMES.contains(name) && fields.putIfAbsent(name, field) == null;
     }
 
@@ -49,8 +51,23 @@ final class PrintedKey {
         Bytes value =
                 Optional.ofNullable(fields.get("value")).map(KeyEntry::value).orElse(Bytes.EMPTY);
         return base64
-                ? new KeyEntry(fromBase64(key.value()), fromBase64(value), key.line())
-                : new KeyEntry(keyCell(key.value()), valueCell(value), key.line());
+                ? new KeyEntry(fromBase64(key.value()), fromBase64(value), key.line(), lease())
+                : new KeyEntry(keyCell(key.value()), valueCell(value), key.line(), lease());
+    }
+
+    /** A lease is a number, or hexadecimal text. */
+    private long lease() {
+        KeyEntry lease = fields.get("lease");
+        if (lease == null || lease.value().isEmpty()) {
+            return 0;
+        }
+        try {
+            return decimalLease
+                    ? Long.parseLong(lease.value().text())
+                    : Long.parseUnsignedLong(lease.value().text(), 16);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("the ID of the lease is not valid", e);
+        }
     }
 
     private static Bytes fromBase64(Bytes text) {

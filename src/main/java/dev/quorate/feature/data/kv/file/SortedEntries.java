@@ -79,6 +79,7 @@ final class SortedEntries implements Iterable<KeyEntry>, AutoCloseable {
                 out.write(part.unsafeArray());
             }
             out.writeInt(entry.line());
+            out.writeLong(entry.lease());
         }
         out.flush();
         inMemory.clear();
@@ -125,7 +126,10 @@ final class SortedEntries implements Iterable<KeyEntry>, AutoCloseable {
     private static KeyEntry read(DataInputStream in) {
         try {
             return new KeyEntry(
-                    Bytes.wrap(in.readNBytes(in.readInt())), Bytes.wrap(in.readNBytes(in.readInt())), in.readInt());
+                    Bytes.wrap(in.readNBytes(in.readInt())),
+                    Bytes.wrap(in.readNBytes(in.readInt())),
+                    in.readInt(),
+                    in.readLong());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

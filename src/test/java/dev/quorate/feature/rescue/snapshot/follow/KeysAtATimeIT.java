@@ -87,31 +87,35 @@ class KeysAtATimeIT {
     }
 
     @Test
-    void withoutABackupItGoesByTheRevisionsSeenAndSaysHowExactThatIs() {
+    void withoutABackupItGoesByTheRevisionsSeenAndRefusesIfTheyDoNotDecide() {
         String tooEarly = "--at=" + Instant.now();
         long first = revision(program(home).run("put", "/seen/a", "1", "-w", "json"));
         String exact = "--at=" + Instant.now();
         long second = revision(program(home).run("put", "/seen/a", "2", "-w", "json"));
         other("put", "/seen/b", "before");
         String doubtful = "--at=" + Instant.now();
-        other("put", "/seen/b", "after");
+        other("del", "/seen/b");
 
-        Result between = program(home).run("kv", "diff", exact, doubtful, "/seen/");
+        Result between = program(home).run("kv", "diff", exact, doubtful, "/seen/a");
+        Result undecided = program(home).run("kv", "revert", "/seen/", "--prefix", doubtful, "--yes");
         Result unknown = program(home).run("kv", "revert", "/seen/a", tooEarly, "--yes");
 
         assertThat(between.output().lines()).containsExactly("- /seen/a = 1", "+ /seen/a = 2");
         assertThat(between.error().getFirst()).endsWith(": revision " + first + " (exact)");
-        assertThat(between.error().getLast())
+        assertThat(between.error().getLast()).endsWith(": revision " + second + " (exact for these keys)");
+        assertThat(undecided.status()).isNotZero();
+        assertThat(undecided.errorText())
                 .contains(
-                        ": revision " + second + ", which this machine saw ",
-                        "Revisions %d to %d may also be".formatted(second + 1, second + 2));
+                        "revision %d: put /seen/b".formatted(second + 1),
+                        "revision %d: del /seen/b".formatted(second + 2),
+                        "--rev");
         assertThat(unknown.status()).isNotZero();
         assertThat(unknown.error().getFirst())
                 .contains(
                         "cannot determine the revision",
                         "the earliest revision that this machine has seen is " + first);
         program(home).succeeds("kv", "revert", "/seen/a", exact, "--yes");
-        assertThat(values("/seen/")).isEqualTo("1\nafter\n");
+        assertThat(values("/seen/")).isEqualTo("1\n");
 
         program(home).run("compaction", "--keep", "1", "--yes");
 
