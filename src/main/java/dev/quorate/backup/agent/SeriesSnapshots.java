@@ -67,6 +67,7 @@ record SeriesSnapshots(DestinationWriter target, BackupAgentSettings settings, B
         WorkDirectory work = WorkDirectory.in(tools.stateDirectory());
         Path file = target.draft(work);
         try {
+            SnapshotFaults.reading(file, () -> Files.deleteIfExists(file)); // left by an agent that was killed
             tools.snapshots().save(file, tools.note());
             SnapshotManifest manifest = manifest(file);
             var name = new SnapshotName(
@@ -88,7 +89,7 @@ record SeriesSnapshots(DestinationWriter target, BackupAgentSettings settings, B
         Path file = draft.file();
         if (name.compressed()) {
             file = draft.compressed();
-            SnapshotCompression.compress(draft.file(), file);
+            SnapshotCompression.compress(draft.file(), file, tools.note());
         }
         long size = file.toFile().length();
         target.keep(file, name.text());
@@ -152,7 +153,8 @@ record SeriesSnapshots(DestinationWriter target, BackupAgentSettings settings, B
                 target.storage(),
                 settings.retention(),
                 settings.span(),
-                tools.clock().instant());
+                tools.clock().instant(),
+                tools.stateDirectory());
         if (!pruning.isEmpty()) {
             pruning.apply();
             tools.note().accept("deleted " + pruning.text());

@@ -1,10 +1,12 @@
 package dev.quorate.backup.destination;
 
+import dev.quorate.backup.snapshot.DataLoss;
 import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
+import dev.quorate.format.changes.BackupPosition;
 import dev.quorate.format.changes.RebuiltSnapshot;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
@@ -122,15 +124,25 @@ public final class BackupDestination implements AutoCloseable {
                 .end()
                 .map(SeriesEnd::position)
                 .filter(before -> !emptied.isEmpty() || before.revision() > point.revision())
-                .map(before ->
-                        point.warning("the cluster had already lost data at this point; the backup also contains "
-                                + RestorePoint.text(before.revision(), before.complete())))
+                .map(before -> afterLoss(point, before))
                 .orElse(point);
     }
 
+    /** The latest state is not a safe default while it lacks most of the history. */
+    private static RestorePoint afterLoss(RestorePoint point, BackupPosition before) {
+        String loss = "the cluster had already lost data at its latest point; the backup also contains "
+                + RestorePoint.text(before.revision(), before.complete());
+        return DataLoss.isEmptied(before.revision(), point.revision())
+                ? point.refused(
+                        loss,
+                        "add --rev %d for the data from before the loss, or --rev %d for the latest point"
+                                .formatted(before.revision(), point.revision()))
+                : point.warning(loss);
+    }
+
     /**
-     * The state at {@code time}, without any change that was made later. After the end of the backup it is the latest one, with
-     * a warning.
+     * The state at {@code time}, without any change that was made later. Shortly after the end of the backup it is the latest one,
+     * with a warning. See also {@link RestorePoint#refusal}.
      *
      * @throws OperatorException if {@code time} is before the backup or in a gap, or a file is damaged or missing
      */
@@ -172,10 +184,7 @@ public final class BackupDestination implements AutoCloseable {
      * @throws OperatorException if a file that is needed is damaged or missing
      */
     public Rebuilt snapshot(RestorePoint point) throws InterruptedException {
-        SeriesReader reader = reader(series.stream()
-                .filter(each -> each.id().equals(point.series()))
-                .findFirst()
-                .orElseThrow());
+        SeriesReader reader = reader(point.series());
         List<String> problems = new ArrayList<>();
         for (SnapshotName base : bases(reader.series(), point)) {
             try {
@@ -216,6 +225,16 @@ public final class BackupDestination implements AutoCloseable {
         } catch (IOException e) {
             throw SnapshotFaults.unwritable(target, e);
         }
+    }
+
+    /** The last point of the series {@code id}. */
+    RestorePoint latestOf(Instant id) throws InterruptedException {
+        return new PointFinder(reader(id)).at(END_OF_TIME);
+    }
+
+    private SeriesReader reader(Instant id) {
+        return reader(
+                series.stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow());
     }
 
     private SeriesReader reader(Series one) {

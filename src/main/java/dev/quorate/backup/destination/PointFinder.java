@@ -59,13 +59,14 @@ final class PointFinder {
         RestorePoint point = point(exact ? time : known);
         return exact || next.isEmpty()
                 ? point
-                : point.warning(
-                        "the backup did not record the times of the changes between %s and %s, so none of them is included; to include some, use --rev with a revision from %d to %d"
+                : point.refused(
+                        "cannot determine the revision at %s: the backup did not record the times of the changes between %s and %s"
                                 .formatted(
+                                        PointInTime.text(time),
                                         PointInTime.text(known),
-                                        PointInTime.text(next.get().seen()),
-                                        next.get().revision(),
-                                        lastUndated));
+                                        PointInTime.text(next.get().seen())),
+                        "instead of --at, use --rev with a revision from %d (none of these changes) to %d (all of them)"
+                                .formatted(revision, lastUndated));
     }
 
     /** Empty if the series ends before {@code wanted}. */
@@ -139,13 +140,22 @@ final class PointFinder {
                 revision,
                 moment,
                 List.of());
-        boolean doubtful = series.snapshots().reversed().stream()
+        Optional<SnapshotName> base = series.snapshots().reversed().stream()
                 .filter(snapshot -> snapshot.revision() <= revision)
-                .limit(1)
-                .anyMatch(base -> series.usesFailedChanges(base, revision));
-        return doubtful
-                ? point.warning(
-                        "the saved changes before this point failed the backup's self-check, so the cluster may never have had this state")
-                : point;
+                .findFirst()
+                .filter(snapshot -> series.usesFailedChanges(snapshot, revision));
+        if (base.isEmpty()) {
+            return point;
+        }
+        SnapshotName after = series.snapshots().get(series.snapshots().indexOf(base.get()) + 1);
+        return point.refused(
+                "revision %d cannot be restored: the saved changes between revisions %d and %d failed the backup's self-check"
+                        .formatted(revision, base.get().revision(), after.revision()),
+                "use the snapshot before them with --rev %d (saved %s), or the one after them with --rev %d (saved %s)"
+                        .formatted(
+                                base.get().revision(),
+                                PointInTime.text(base.get().saved()),
+                                after.revision(),
+                                PointInTime.text(after.saved())));
     }
 }

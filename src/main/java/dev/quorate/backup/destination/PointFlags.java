@@ -32,9 +32,9 @@ public final class PointFlags {
     public static RestorePoint point(BackupDestination destination, Optional<Instant> time, Optional<Long> revision)
             throws InterruptedException {
         if (time.isPresent()) {
-            return destination.at(time.get());
+            return destination.at(time.get()).requireCertain();
         }
-        return revision.isPresent() ? destination.atRevision(revision.get()) : destination.latest();
+        return (revision.isPresent() ? destination.atRevision(revision.get()) : destination.latest()).requireCertain();
     }
 
     /** @throws OperatorException if both are given */

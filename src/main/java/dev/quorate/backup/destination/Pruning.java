@@ -4,6 +4,7 @@ import dev.quorate.backup.snapshot.DataLoss;
 import dev.quorate.backup.snapshot.Retention;
 import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.backup.snapshot.StoredSnapshot;
+import dev.quorate.session.StateDirectory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
  * @param changes names of files and pieces
  * @param incomplete names of the files of snapshots whose upload or deletion was interrupted
  * @param checks names of the files with the self-check results of the deleted snapshots, and of outdated markers
- * @param markers names of the files to create first; see {@link EmptiedSeries}
+ * @param markers names of the files to create first; see {@link EmptiedSeries} and {@link LossCheck}
+ * @param kept the expired snapshots that stay, because they may be the last from before a loss of data
  */
 public record Pruning(
         SnapshotStorage storage,
@@ -28,10 +30,16 @@ public record Pruning(
         List<String> changes,
         List<String> incomplete,
         List<String> checks,
-        List<String> markers) {
+        List<String> markers,
+        List<StoredSnapshot> kept) {
 
     /** @param candidates the snapshots that may be deleted, the newest first */
-    public static Pruning of(SnapshotStorage storage, List<StoredSnapshot> candidates, Retention retention, Instant now)
+    public static Pruning of(
+            SnapshotStorage storage,
+            List<StoredSnapshot> candidates,
+            Retention retention,
+            Instant now,
+            StateDirectory stateDirectory)
             throws InterruptedException {
         Set<String> names = storage.names();
         List<DataLoss> losses = DataLoss.among(candidates.stream()
@@ -39,11 +47,16 @@ public record Pruning(
                 .toList());
         Set<SnapshotName> needed = new RetainedSpan(retention.age(), retention.age())
                 .needed(Series.among(names), completeAmong(candidates), now);
-        return of(storage, names, without(needed, retention.expired(candidates, losses, now)), List.of());
+        return of(
+                new LossCheck(storage, candidates, stateDirectory),
+                names,
+                without(needed, retention.expired(candidates, losses, now)),
+                List.of());
     }
 
     /** What a backup agent deletes. It does not touch the snapshots that others have put into the destination. */
-    public static Pruning ofAgent(SnapshotStorage storage, Retention retention, RetainedSpan span, Instant now)
+    public static Pruning ofAgent(
+            SnapshotStorage storage, Retention retention, RetainedSpan span, Instant now, StateDirectory stateDirectory)
             throws InterruptedException {
         Set<String> names = storage.names();
         List<StoredSnapshot> own = storage.newestFirst().stream()
@@ -61,7 +74,7 @@ public record Pruning(
                 .filter(names::contains)
                 .toList();
         return of(
-                storage,
+                new LossCheck(storage, own, stateDirectory),
                 names,
                 without(span.needed(all, complete, now), retention.expired(own, List.of(), now)),
                 incomplete);
@@ -83,7 +96,8 @@ public record Pruning(
     }
 
     private static Pruning of(
-            SnapshotStorage storage, Set<String> existing, List<StoredSnapshot> unneeded, List<String> incomplete) {
+            LossCheck losses, Set<String> existing, List<StoredSnapshot> unneeded, List<String> incomplete)
+            throws InterruptedException {
         List<StoredSnapshot> expired = new ArrayList<>(unneeded);
         List<Series> before = Series.among(existing);
         if (!before.isEmpty() && !before.getLast().snapshots().isEmpty()) {
@@ -94,8 +108,22 @@ public record Pruning(
         expired.removeIf(snapshot -> SnapshotName.parse(snapshot.name())
                 .filter(name -> emptied.stream().anyMatch(series -> series.follows(name.series())))
                 .isPresent());
+        List<StoredSnapshot> kept = new ArrayList<>();
+        List<String> markers =
+                new ArrayList<>(emptied.stream().map(EmptiedSeries::marker).toList());
+        for (StoredSnapshot snapshot : expired) {
+            LossCheck.Verdict verdict =
+                    existing.contains(LossCheck.marker(snapshot)) ? LossCheck.Verdict.LOSS : losses.of(snapshot);
+            if (verdict != LossCheck.Verdict.CONTINUED) {
+                kept.add(snapshot);
+            }
+            if (verdict == LossCheck.Verdict.LOSS) {
+                markers.add(LossCheck.marker(snapshot));
+            }
+        }
+        expired.removeAll(kept);
         if (expired.isEmpty() && incomplete.isEmpty()) {
-            return new Pruning(storage, List.of(), List.of(), List.of(), List.of(), List.of());
+            return new Pruning(losses.storage(), List.of(), List.of(), List.of(), List.of(), List.of(), kept);
         }
         List<String> deleted = Stream.concat(expired.stream().map(StoredSnapshot::name), incomplete.stream())
                 .toList();
@@ -108,14 +136,15 @@ public record Pruning(
                 .flatMap(file -> file.parts().stream())
                 .filter(names::contains)
                 .toList();
-        List<String> markers = emptied.stream().map(EmptiedSeries::marker).toList();
+
         return new Pruning(
-                storage,
+                losses.storage(),
                 expired,
                 changes,
                 incomplete,
                 unusedRecords(names, deleted, markers),
-                markers.stream().filter(name -> !names.contains(name)).toList());
+                markers.stream().filter(name -> !names.contains(name)).toList(),
+                kept);
     }
 
     private static List<String> unusedRecords(Set<String> names, List<String> deleted, List<String> markers) {

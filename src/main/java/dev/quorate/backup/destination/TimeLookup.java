@@ -4,6 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.kernel.output.Quoting;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,9 @@ import java.util.List;
  * two series can have the same time. It then means the first moment at which the clock showed it.
  */
 record TimeLookup(DestinationFiles files, List<Series> series) {
+
+    /** A backup agent that runs has written within this time. */
+    private static final Duration MAX_LAG = Duration.ofMinutes(1);
 
     /** See {@link BackupDestination#at}. */
     RestorePoint at(Instant time) throws InterruptedException {
@@ -82,8 +86,13 @@ record TimeLookup(DestinationFiles files, List<Series> series) {
             return point;
         }
         if (index == series.size() - 1) {
-            return point.warning(
-                    "the backup ends at " + PointInTime.text(point.moment()) + ", which is before the requested time");
+            String end =
+                    "the backup ends at " + PointInTime.text(point.moment()) + ", which is before the requested time";
+            return point.moment().plus(MAX_LAG).isAfter(time)
+                    ? point.warning(end)
+                    : point.refused(
+                            end,
+                            "to use the end of the backup, specify --rev " + point.revision() + " instead of --at");
         }
         SnapshotName after = series.get(index + 1).first();
         throw OperatorException.of(

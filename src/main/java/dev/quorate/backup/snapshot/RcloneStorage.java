@@ -10,7 +10,6 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.session.StateDirectory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -97,9 +96,7 @@ public record RcloneStorage(Host here, String remote, StateDirectory stateDirect
     }
 
     private static Optional<SnapshotManifest> manifest(Path file) {
-        return Files.exists(file)
-                ? SnapshotManifest.parse(SnapshotFaults.reading(file, () -> Files.readString(file)))
-                : Optional.empty();
+        return SnapshotFaults.reading(file, () -> SnapshotManifest.read(file));
     }
 
     /** All files, whether they are snapshots or not; none if the directory does not exist. */

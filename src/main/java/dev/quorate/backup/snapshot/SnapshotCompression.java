@@ -9,6 +9,7 @@ import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.zip.GZIPOutputStream;
 
 /** Compresses a snapshot with gzip, which every host can decompress. */
@@ -20,7 +21,7 @@ public final class SnapshotCompression {
     private SnapshotCompression() {}
 
     /** Writes {@code target}, which appears only when it is complete, and a manifest for it if {@code plain} has one. */
-    public static void compress(Path plain, Path target) {
+    public static void compress(Path plain, Path target, Consumer<String> note) {
         Optional<SnapshotManifest> manifest =
                 SnapshotFaults.reading(plain, () -> StoredSnapshot.of(plain)).manifest();
         try {
@@ -31,9 +32,7 @@ public final class SnapshotCompression {
                 }
             });
             if (manifest.isPresent()) {
-                AtomicFile.write(
-                        SnapshotDirectory.manifest(target),
-                        manifest.get().withSize(Files.size(target)).json());
+                manifest.get().withSize(Files.size(target)).writeBeside(target, note);
             }
         } catch (IOException e) {
             throw SnapshotFaults.unwritable(target, e);

@@ -3,16 +3,21 @@ package dev.quorate.backup.snapshot;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.base.files.AtomicFile;
 import dev.quorate.format.snapshot.Packing;
 import dev.quorate.kernel.output.JsonRenderer;
 import dev.quorate.kernel.output.Tree;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Describes a snapshot and its cluster at the time it was saved. Stored as {@code FILE.json} next to the snapshot.
@@ -40,6 +45,8 @@ public record SnapshotManifest(
         String sha256,
         boolean authentication,
         List<String> alarms) {
+
+    private static final int MAX_BYTES = 1 << 16;
 
     /** Created when a manifest is first read, so that {@code snapshot save} does not wait for it. */
     private static final class Mapper {
@@ -96,10 +103,43 @@ public record SnapshotManifest(
                 .build();
     }
 
+    /**
+     * Writes it next to {@code snapshot}.
+     *
+     * @param note is told if that is not possible; the snapshot is complete all the same
+     */
+    public void writeBeside(Path snapshot, Consumer<String> note) {
+        Path file = SnapshotDirectory.manifest(snapshot);
+        try {
+            if (Files.exists(file) && read(file).isEmpty()) {
+                note.accept(nameTaken(file.toString()));
+            } else {
+                AtomicFile.write(file, json());
+            }
+        } catch (IOException e) {
+            note.accept("the snapshot is complete, but its manifest could not be written: " + e.getMessage());
+        }
+    }
+
+    /** The message for a file at {@code location} that somebody else has written. */
+    public static String nameTaken(String location) {
+        return "the snapshot is complete, but has no manifest: " + location + " is another file, and was not replaced";
+    }
+
+    /** Empty if {@code file} does not exist, or is not a manifest. */
+    public static Optional<SnapshotManifest> read(Path file) throws IOException {
+        return Files.isRegularFile(file) && Files.size(file) <= MAX_BYTES
+                ? parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+                : Optional.empty();
+    }
+
     /** Parses a manifest; empty if {@code text} is not one. */
     public static Optional<SnapshotManifest> parse(String text) {
         try {
             JsonNode fields = Mapper.JSON.readTree(text);
+            if (!fields.has("sha256") || !fields.has("revision")) {
+                return Optional.empty();
+            }
             List<String> alarms = new ArrayList<>();
             fields.path("alarms").forEach(alarm -> alarms.add(alarm.asText()));
             return Optional.of(new SnapshotManifest(

@@ -33,8 +33,10 @@ public record StoredSnapshot(Path file, Instant saved, long size, Optional<Snaps
 
     private static final Pattern CHANGES = Pattern.compile(".*Z\\.changes(\\.\\d+)?");
 
-    public static final Comparator<StoredSnapshot> NEWEST_FIRST =
-            Comparator.comparing(StoredSnapshot::saved).reversed().thenComparing(StoredSnapshot::name);
+    public static final Comparator<StoredSnapshot> NEWEST_FIRST = Comparator.comparing(StoredSnapshot::saved)
+            .thenComparingLong(StoredSnapshot::revision)
+            .reversed()
+            .thenComparing(StoredSnapshot::name);
 
     /** Names that etcd, k3s, RKE2 and their users give to snapshots. */
     private static final Pattern COMMON_NAME = Pattern.compile("(?i)\\.db\\.|snap|etcd|on-demand");
@@ -77,7 +79,7 @@ public record StoredSnapshot(Path file, Instant saved, long size, Optional<Snaps
         }
         String digest = digest(file);
         long size = Files.size(file);
-        return SnapshotManifest.parse(Files.readString(manifest))
+        return SnapshotManifest.read(manifest)
                 .filter(found -> found.describes(file.getFileName().toString(), size, digest));
     }
 

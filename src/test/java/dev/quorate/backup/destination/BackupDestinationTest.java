@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.Retention;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.changes.SavedRevision;
 import dev.quorate.session.StateDirectory;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -56,7 +58,7 @@ class BackupDestinationTest {
                 RestorePoint point = destination.at(time(revision).plusSeconds(30));
 
                 assertThat(point.revision()).isEqualTo(revision);
-                assertThat(point.warnings()).isEmpty();
+                assertThat(point.requireCertain().warnings()).isEmpty();
                 assertThat(destination.at(time(revision + 1).minusMillis(1)).revision())
                         .isEqualTo(revision);
                 assertThat(keys(destination, destination.atRevision(revision))).isEqualTo(revision - 1);
@@ -73,7 +75,9 @@ class BackupDestinationTest {
             assertThatThrownBy(() -> destination.atRevision(41))
                     .hasMessageEndingWith("does not contain revision 41; it contains revisions 1 to 40");
             assertThatThrownBy(() -> destination.atRevision(-1)).hasMessageContaining("does not contain revision -1");
-            assertThat(destination.at(time(50)).warnings())
+            assertThatThrownBy(() -> PointFlags.point(destination, Optional.of(time(50)), Optional.empty()))
+                    .hasMessageStartingWith("the backup ends at");
+            assertThat(destination.at(time(40).plusSeconds(5)).warnings())
                     .singleElement()
                     .asString()
                     .startsWith("the backup ends at");
@@ -81,7 +85,7 @@ class BackupDestinationTest {
     }
 
     @Test
-    void warnsOfATimeAtWhichTheFollowerWasNotRunning() throws Exception {
+    void refusesATimeAtWhichTheFollowerWasNotRunning() throws Exception {
         var late = new SavedRevision(
                 41, time(40), time(60), WrittenDestination.revision(41).events());
         Files.write(changes.getLast(), WrittenDestination.batch(late), StandardOpenOption.APPEND);
@@ -91,10 +95,11 @@ class BackupDestinationTest {
 
             assertThat(point.revision()).isEqualTo(40);
             assertThat(point.moment()).isEqualTo(time(40));
-            assertThat(point.warnings())
-                    .singleElement()
-                    .asString()
-                    .contains("did not record the times of the changes between", "with a revision from 41 to ");
+            assertThatThrownBy(() -> PointFlags.point(destination, Optional.of(time(50)), Optional.empty()))
+                    .hasMessageContaining("did not record the times of the changes between")
+                    .isInstanceOfSatisfying(
+                            OperatorException.class,
+                            e -> assertThat(e.failure().hint()).contains("from 40 (none of these changes) to 41"));
         }
     }
 
@@ -217,7 +222,7 @@ class BackupDestinationTest {
     void prunesOnlyTheChangesThatNoKeptSnapshotNeeds() throws Exception {
         LocalStorage storage = new LocalStorage(directory);
 
-        Pruning.of(storage, storage.newestFirst(), new Retention(1, Duration.ZERO), time(100))
+        Pruning.of(storage, storage.newestFirst(), new Retention(1, Duration.ZERO), time(100), new StateDirectory(home))
                 .apply();
 
         assertThat(changes).filteredOn(Files::exists).containsExactly(changes.get(2), changes.get(3));

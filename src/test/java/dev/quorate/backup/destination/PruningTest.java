@@ -1,10 +1,15 @@
 package dev.quorate.backup.destination;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.KeyValue;
+import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.Retention;
 import dev.quorate.backup.snapshot.SnapshotDirectory;
+import dev.quorate.format.changes.SavedRevision;
 import dev.quorate.session.StateDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,9 +17,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PruningTest {
     @TempDir
@@ -70,7 +78,7 @@ class PruningTest {
         for (long revision = 2; revision < 100; revision += 10) {
             Instant now = WrittenDestination.time(100 + revision);
             written.snapshot(new SnapshotName(series, revision, now), WrittenDestination::revision);
-            Pruning.ofAgent(storage(), new Retention(1, Duration.ZERO), span, now)
+            Pruning.ofAgent(storage(), new Retention(1, Duration.ZERO), span, now, new StateDirectory(home))
                     .apply();
         }
 
@@ -90,6 +98,29 @@ class PruningTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anEndedSeriesIsDeletedOnlyIfTheNextOneHasItsData(boolean lost) throws Exception {
+        written.snapshot(1);
+        var span = new RetainedSpan(Duration.ofMinutes(10), Duration.ofMinutes(10));
+
+        var other = new WatchEvent(
+                WatchEvent.Type.PUT, new KeyValue(Bytes.of("other"), Bytes.EMPTY, 30, 30, 1, 0), Optional.empty());
+
+        for (long revision = 70; revision < 130; revision += 10) {
+            Instant now = WrittenDestination.time(100 + revision);
+            written.snapshot(
+                    new SnapshotName(WrittenDestination.time(100), revision, now),
+                    number -> lost && number == 30
+                            ? new SavedRevision(30, now, now, List.of(other))
+                            : WrittenDestination.revision(number));
+            Pruning.ofAgent(storage(), new Retention(1, Duration.ZERO), span, now, new StateDirectory(home))
+                    .apply();
+        }
+
+        assertThat(changes).filteredOn(Files::exists).hasSize(lost ? 6 : 0);
+    }
+
     @Test
     void aClockThatJumpsAheadDoesNotEmptyTheSpan() throws Exception {
         for (long revision : List.of(1, 20, 35, 45, 52, 53, 54, 55, 56, 57)) {
@@ -97,7 +128,12 @@ class PruningTest {
         }
         var span = new RetainedSpan(Duration.ofMinutes(30), Duration.ofMinutes(10));
 
-        Pruning.ofAgent(storage(), new Retention(3, Duration.ZERO), span, WrittenDestination.time(5000))
+        Pruning.ofAgent(
+                        storage(),
+                        new Retention(3, Duration.ZERO),
+                        span,
+                        WrittenDestination.time(5000),
+                        new StateDirectory(home))
                 .apply();
 
         assertThat(revisions()).containsExactly(20L, 35L, 45L, 52L, 55L, 56L, 57L);
@@ -110,7 +146,12 @@ class PruningTest {
         }
         var span = new RetainedSpan(Duration.ofMinutes(10), Duration.ofMinutes(10));
 
-        Pruning.ofAgent(storage(), new Retention(1, Duration.ZERO), span, WrittenDestination.time(5000))
+        Pruning.ofAgent(
+                        storage(),
+                        new Retention(1, Duration.ZERO),
+                        span,
+                        WrittenDestination.time(5000),
+                        new StateDirectory(home))
                 .apply();
 
         assertThat(revisions()).containsExactly(45L, 57L);
@@ -126,7 +167,8 @@ class PruningTest {
                         storage(),
                         storage().newestFirst(),
                         new Retention(1, Duration.ofMinutes(20)),
-                        WrittenDestination.time(60))
+                        WrittenDestination.time(60),
+                        new StateDirectory(home))
                 .apply();
 
         assertThat(revisions()).containsExactly(35L, 55L);
@@ -164,7 +206,12 @@ class PruningTest {
     /** As with {@code --keep 2 --every 10m}, at minute 60. */
     private void pruneAsAgent() throws InterruptedException {
         var span = new RetainedSpan(Duration.ofMinutes(20), Duration.ofMinutes(10));
-        Pruning.ofAgent(storage(), new Retention(2, Duration.ZERO), span, WrittenDestination.time(60))
+        Pruning.ofAgent(
+                        storage(),
+                        new Retention(2, Duration.ZERO),
+                        span,
+                        WrittenDestination.time(60),
+                        new StateDirectory(home))
                 .apply();
     }
 
@@ -180,5 +227,21 @@ class PruningTest {
 
     private BackupDestination open() throws InterruptedException {
         return new BackupDestination(new LocalStorage(directory), new StateDirectory(home));
+    }
+
+    @Test
+    void theLatestPointOfAnEmptiedClusterIsNotTheDefault() throws Exception {
+        written.snapshot(1);
+        written.snapshot(
+                new SnapshotName(WrittenDestination.time(100), 2, WrittenDestination.time(100)),
+                WrittenDestination::revision);
+
+        try (BackupDestination destination = open()) {
+            assertThatThrownBy(() -> PointFlags.point(destination, Optional.empty(), Optional.empty()))
+                    .hasMessageContainingAll("had already lost data", "revision 60");
+            assertThat(PointFlags.point(destination, Optional.empty(), Optional.of(60L))
+                            .revision())
+                    .isEqualTo(60);
+        }
     }
 }

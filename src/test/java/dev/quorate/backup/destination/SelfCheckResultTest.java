@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.changes.SavedRevision;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.MovableClock;
@@ -83,7 +84,7 @@ class SelfCheckResultTest {
     }
 
     @Test
-    void aRecordedMismatchFailsStatusAndIsNotRestoredSilently() throws Exception {
+    void aRecordedMismatchFailsStatusAndIsNotRestored() throws Exception {
         written.snapshot(5);
         Path failed = written.snapshot(15);
         Files.writeString(Path.of(failed + ".failed"), "");
@@ -93,12 +94,20 @@ class SelfCheckResultTest {
                 .hasMessageContaining(failed.getFileName() + " differs");
         try (BackupDestination destination = open()) {
             assertThat(destination.survey().spans()).hasSize(2);
-            assertThat(destination.atRevision(5).warnings()).isEmpty();
-            assertThat(destination.atRevision(6).warnings())
-                    .singleElement()
-                    .asString()
-                    .contains("failed the backup's self-check");
-            assertThat(destination.atRevision(15).warnings()).isEmpty();
+            assertThat(PointFlags.point(destination, Optional.empty(), Optional.of(5L))
+                            .warnings())
+                    .isEmpty();
+            assertThatThrownBy(() -> PointFlags.point(destination, Optional.empty(), Optional.of(6L)))
+                    .hasMessageContaining("failed the backup's self-check")
+                    .isInstanceOfSatisfying(
+                            OperatorException.class,
+                            e -> assertThat(e.failure().hint()).contains("--rev 5 ", "--rev 15 "));
+            assertThatThrownBy(() ->
+                            PointFlags.point(destination, Optional.of(WrittenDestination.time(8)), Optional.empty()))
+                    .hasMessageContaining("failed the backup's self-check");
+            assertThat(PointFlags.point(destination, Optional.empty(), Optional.of(15L))
+                            .warnings())
+                    .isEmpty();
             Files.write(failed, new byte[32]);
             assertThatThrownBy(() -> destination.snapshot(destination.atRevision(16)))
                     .hasMessageStartingWith(failed.toString());

@@ -53,7 +53,7 @@ public final class TinyDatabase {
     }
 
     /** A database with one change for each word: a key to put, or to delete if the word begins with a minus. */
-    static byte[] withChanges(String... changes) {
+    public static byte[] withChanges(String... changes) {
         ByteBuffer file = ByteBuffer.wrap(database()).order(ByteOrder.LITTLE_ENDIAN);
         byte[][] entries = new byte[2 * changes.length][];
         Map<String, long[]> states = new HashMap<>();

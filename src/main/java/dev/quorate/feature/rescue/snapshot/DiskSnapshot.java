@@ -27,7 +27,8 @@ import java.util.function.Supplier;
 record DiskSnapshot(ClusterChoice choice, Supplier<ClusterHosts> hosts) {
 
     /** Empty if there is no cluster file, no member has usable data, or the members belong to different clusters. */
-    Optional<Saved> save(Path file, Consumer<String> note) throws InterruptedException {
+    Optional<Saved> save(Path file, Consumer<VerifiedSnapshot> beforeRename, Consumer<String> note)
+            throws InterruptedException {
         if (choice.fileInUse().isEmpty() || choice.hasOtherEndpoints()) {
             return Optional.empty();
         }
@@ -43,7 +44,9 @@ record DiskSnapshot(ClusterChoice choice, Supplier<ClusterHosts> hosts) {
                     KnownMembership.of(
                             cluster, found.stream().map(Survivor::node).toList()),
                     note);
-            return chosen.isEmpty() ? Optional.empty() : Optional.of(copy(cluster, chosen.get(), file, note));
+            return chosen.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(copy(cluster, chosen.get(), file, beforeRename, note));
         }
     }
 
@@ -70,13 +73,14 @@ record DiskSnapshot(ClusterChoice choice, Supplier<ClusterHosts> hosts) {
         }
     }
 
-    private static Saved copy(KnownCluster cluster, Node node, Path file, Consumer<String> note)
+    private static Saved copy(
+            KnownCluster cluster, Node node, Path file, Consumer<VerifiedSnapshot> beforeRename, Consumer<String> note)
             throws InterruptedException {
         note.accept(
                 ("warning: a login needs a quorum, so the database file of %s is copied; it may lack the last writes, which"
                                 + " 'recover' can also read from the write-ahead log")
                         .formatted(node.name()));
-        VerifiedSnapshot copy = DownloadedSnapshot.save(node.host(), node.database(), file, _ -> {});
+        VerifiedSnapshot copy = DownloadedSnapshot.save(node.host(), node.database(), file, beforeRename);
         var endpoint = new Endpoint(new MemberUrls(cluster.spec()).advertiseClients(cluster.member(node.name())));
         return new Saved(endpoint, file.toFile().length(), copy.sha256(), "");
     }

@@ -4,9 +4,7 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.backup.snapshot.SnapshotManifest;
-import dev.quorate.base.files.AtomicFile;
 import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.snapshot.SnapshotFaults;
@@ -17,7 +15,6 @@ import dev.quorate.format.store.StoredRevisions;
 import dev.quorate.session.Connections;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Sessions;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -57,11 +54,7 @@ public record ManifestWriter(Sessions sessions, Connections connections, Clock c
                         .or(() -> records.noteRevision(
                                 saved.endpoint(), header, facts.cluster().members(), asked)))
                 .ifPresent(note);
-        try {
-            AtomicFile.write(SnapshotDirectory.manifest(file), manifest.json());
-        } catch (IOException e) {
-            note.accept("the snapshot is complete, but its manifest could not be written: " + e.getMessage());
-        }
+        manifest.writeBeside(file, note);
     }
 
     private SnapshotManifest manifest(Facts facts, Saved saved, Optional<EndpointStatus> status) {

@@ -22,6 +22,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * A snapshot that is being written. The data goes to {@code FILE.part}, which only its owner can read. It is renamed to
@@ -51,6 +52,9 @@ final class PartFile implements Maintenance.SnapshotSink, AutoCloseable {
     static PartFile beside(Path file) {
         if (Files.isDirectory(file)) {
             throw OperatorException.of(ExitCode.IO, file + " is a directory", "specify a file in that directory");
+        }
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw OperatorException.of(ExitCode.IO, file + " is not a regular file", "specify another file name");
         }
         SnapshotFaults.requireDirectory(file);
         Path part = file.resolveSibling(file.getFileName() + ".part");
@@ -145,12 +149,13 @@ final class PartFile implements Maintenance.SnapshotSink, AutoCloseable {
      *
      * @return the SHA-256 of the database in hexadecimal
      */
-    String finish() {
+    String finish(SnapshotReplacement replacement, Consumer<String> note) {
         try {
             TrailingDigest.Result result = digest.end();
             requireWhole(result);
             awaitSync();
             channel.force(true);
+            replacement.makeRoom(file, part, note);
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
             finished = true;
             Disk.flush(file.toAbsolutePath().resolveSibling(""));

@@ -4,6 +4,7 @@ import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.destination.DestinationSurvey;
 import dev.quorate.backup.destination.KnownDestinations;
 import dev.quorate.backup.destination.Span;
+import dev.quorate.backup.snapshot.DataLoss;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
@@ -65,7 +66,10 @@ record RestoreSources(ContinuousBackups backups) {
                 .anyMatch(other ->
                         other.firstRevision() <= span.lastRevision() && span.lastRevision() <= other.lastRevision());
         String choice = repeated ? " --at " + span.to() : " --rev " + span.lastRevision();
-        boolean latest = survey.problems().isEmpty() && later.isEmpty();
+        boolean latest = survey.problems().isEmpty()
+                && later.isEmpty()
+                && survey.spans().stream()
+                        .noneMatch(other -> DataLoss.isEmptied(other.lastRevision(), span.lastRevision()));
         return new LastSnapshot(
                 Path.of(place),
                 span.to(),

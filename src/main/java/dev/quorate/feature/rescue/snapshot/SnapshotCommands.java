@@ -22,7 +22,7 @@ public record SnapshotCommands(
     private static final Argument<Optional<String>> TARGET = Argument.optional(
             "file",
             ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
-            "file to save to (default: a new one in the cluster's directory); an existing file is replaced");
+            "file to save to (default: a new one in the cluster's directory)");
     static final Argument<String> FILE =
             Argument.required("file", ValueTypes.FILE.completing(CompletionKind.SNAPSHOT), "a snapshot file");
 
@@ -43,7 +43,8 @@ public record SnapshotCommands(
                             With several endpoints, the members' hashes are compared first, and the snapshot is taken from the
                             most up-to-date healthy follower. To choose a member, put @etcd2 before the command. The data is
                             written to FILE.part, which is renamed after verification and removed if anything fails.
-                            FILE.json describes the cluster that the snapshot was taken from.
+                            FILE.json describes the cluster that the snapshot was taken from. An existing FILE is replaced only if
+                            it is an earlier snapshot of the same data. Otherwise, it is renamed to FILE.kept-TIME.
 
                               snapshot save backup.db
                             """)

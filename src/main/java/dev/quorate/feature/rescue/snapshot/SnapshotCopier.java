@@ -6,6 +6,7 @@ import dev.quorate.backup.salvage.SalvageReport;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
 import dev.quorate.backup.snapshot.SnapshotCompression;
+import dev.quorate.backup.snapshot.SnapshotManifest;
 import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
@@ -49,7 +50,7 @@ record SnapshotCopier(StateDirectory stateDirectory) {
             Path fetched = source.storage().fetch(source.snapshot().name(), work.path());
             Checked checked = verified(fetched, source.location(), orSalvage(source.location()));
             checked.loss().ifPresent(loss -> loss.warning().forEach(notes));
-            return new Transfer(source, fetched, checked, false).to(target, this);
+            return new Transfer(source, fetched, checked, false).to(target, this, notes);
         }
     }
 
@@ -61,7 +62,7 @@ record SnapshotCopier(StateDirectory stateDirectory) {
             SnapshotLocations.Target target)
             throws InterruptedException {
         var source = new SnapshotLocations.Found(new LocalStorage(made.file().resolveSibling("")), snapshot);
-        return new Transfer(source, made.file(), new Checked(made.sha256(), loss), true).to(target, this);
+        return new Transfer(source, made.file(), new Checked(made.sha256(), loss), true).to(target, this, _ -> {});
     }
 
     /**
@@ -72,7 +73,8 @@ record SnapshotCopier(StateDirectory stateDirectory) {
      */
     private record Transfer(SnapshotLocations.Found source, Path fetched, Checked checked, boolean temporary) {
 
-        SnapshotLocations.Found to(SnapshotLocations.Target target, SnapshotCopier copier) throws InterruptedException {
+        SnapshotLocations.Found to(SnapshotLocations.Target target, SnapshotCopier copier, Consumer<String> notes)
+                throws InterruptedException {
             StoredSnapshot snapshot = source.snapshot();
             String name = target.name().orElse(snapshot.name());
             try (WorkDirectory work = WorkDirectory.in(copier.stateDirectory())) {
@@ -88,10 +90,24 @@ record SnapshotCopier(StateDirectory stateDirectory) {
                         snapshot.manifest()
                                 .filter(manifest -> manifest.sha256().equals(checked.digest()))
                                 .map(manifest -> manifest.withSize(size)));
-                if (copy.manifest().isPresent()) {
+                if (copy.manifest().isPresent() && isForeign(target.storage(), copy.manifestName(), copier)) {
+                    notes.accept(SnapshotManifest.nameTaken(target.storage().location(copy.manifestName())));
+                } else if (copy.manifest().isPresent()) {
                     target.storage().store(manifest(copy, file, work.path()), copy.manifestName());
                 }
                 return new SnapshotLocations.Found(target.storage(), copy);
+            }
+        }
+
+        private static boolean isForeign(SnapshotStorage target, String manifest, SnapshotCopier copier)
+                throws InterruptedException {
+            if (target.sha256(manifest).isEmpty()) {
+                return false;
+            }
+            try (WorkDirectory work = WorkDirectory.in(copier.stateDirectory())) {
+                Path file = target.fetch(manifest, work.path());
+                return SnapshotFaults.reading(file, () -> SnapshotManifest.read(file))
+                        .isEmpty();
             }
         }
 
@@ -157,7 +173,7 @@ record SnapshotCopier(StateDirectory stateDirectory) {
             if (ending.isEmpty()) {
                 return opened.copy().isPresent() ? Files.move(opened.file().path(), result) : file;
             }
-            SnapshotCompression.compress(opened.file().path(), result);
+            SnapshotCompression.compress(opened.file().path(), result, _ -> {});
             return result;
         } catch (IOException e) {
             throw SnapshotFaults.unwritable(result, e);

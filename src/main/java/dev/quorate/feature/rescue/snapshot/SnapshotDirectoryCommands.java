@@ -80,8 +80,8 @@ public record SnapshotDirectoryCommands(
                 command("snapshot prune", "Deletes old snapshots, keeping the newest")
                         .details("""
                                 Lists the snapshots to delete, asks for confirmation, and verifies the newest snapshot first. Files
-                                without a manifest are kept. If the cluster has lost data, the snapshots from before the loss are
-                                counted separately. The changes of a continuous backup are kept as long as a snapshot needs them.
+                                without a manifest are kept. So is the last snapshot from before a loss of data: to find it, each one is
+                                compared with the next. The changes of a continuous backup are kept as long as a snapshot needs them.
 
                                   snapshot prune --keep 10 --within 7d
                                   snapshot prune rclone:s3:backups/prod --within 30d
@@ -170,7 +170,11 @@ public record SnapshotDirectoryCommands(
         SnapshotStorage storage = backups.locations().directory(invocation.get(DIRECTORY));
         Retention retention =
                 new Retention(Math.toIntExact(Math.clamp(invocation.get(KEEP), 1, 1_000_000)), invocation.get(WITHIN));
-        Pruning pruning = Pruning.of(storage, storage.newestFirst(), retention, clock.instant());
+        Pruning pruning =
+                Pruning.of(storage, storage.newestFirst(), retention, clock.instant(), backups.stateDirectory());
+        pruning.kept()
+                .forEach(kept -> invocation.note(
+                        "keeping " + kept.name() + ": it may be the last snapshot from before a loss of data"));
         String scope = " in %s (keeping %s)".formatted(storage.location(""), retention.text());
         if (pruning.isEmpty() || invocation.dryRun()) {
             invocation.note((pruning.isEmpty() ? "nothing to delete" : "would delete " + pruning.text()) + scope);

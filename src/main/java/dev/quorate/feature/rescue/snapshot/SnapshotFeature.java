@@ -178,7 +178,7 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
     }
 
     private SnapshotSaver saving() {
-        return new SnapshotSaver(shared.sessions(), shared.connections());
+        return new SnapshotSaver(shared.sessions(), shared.connections(), shared.stateDirectory());
     }
 
     private SnapshotDirectory directory() {

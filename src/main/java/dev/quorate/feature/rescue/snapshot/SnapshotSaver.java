@@ -11,6 +11,7 @@ import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.SettingName;
+import dev.quorate.session.StateDirectory;
 import dev.quorate.session.health.V2Keys;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,12 +24,12 @@ import java.util.function.Consumer;
  * Saves snapshots. If there are several endpoints, the best member is used, and the next one if its connection fails. There
  * is no time limit, unless the command line itself has {@code --command-timeout}.
  */
-public record SnapshotSaver(Sessions sessions, Connections connections) {
+public record SnapshotSaver(Sessions sessions, Connections connections, StateDirectory stateDirectory) {
 
     private static final String TAKES_LONGER = "omit --command-timeout, because a snapshot can take a long time";
 
     /**
-     * Saves a snapshot to {@code file}. An existing file is replaced only if everything succeeds.
+     * Saves a snapshot to {@code file}. An existing file is touched only if everything succeeds; see {@link SnapshotReplacement}.
      *
      * @param note receives messages about the member that is used, and about the download
      * @param problems receives messages about members that are skipped, and about what the snapshot lacks
@@ -46,7 +47,11 @@ public record SnapshotSaver(Sessions sessions, Connections connections) {
         try (PartFile part = PartFile.beside(file)) {
             Taken taken = download(client, part, note, problems);
             long size = part.size();
-            return new Saved(taken.endpoint(), size, part.finish(), taken.storageVersion());
+            return new Saved(
+                    taken.endpoint(),
+                    size,
+                    part.finish(new SnapshotReplacement(stateDirectory), problems),
+                    taken.storageVersion());
         }
     }
 

@@ -62,7 +62,8 @@ record SnapshotWriter(
             if (e.failure().refusal() != Refusal.NO_LEADER) {
                 throw e;
             }
-            saved = disks.save(file, invocation::note).orElseThrow(() -> e);
+            saved = disks.save(file, copy -> makeRoom(invocation, file, copy.file()), invocation::note)
+                    .orElseThrow(() -> e);
             fromDisk = true;
         }
         written.accept(saved);
@@ -77,9 +78,14 @@ record SnapshotWriter(
         try (WorkDirectory work = WorkDirectory.in(stateDirectory)) {
             Path plain = work.path().resolve("snapshot.db");
             Saved saved = write(invocation, plain, _ -> {});
-            SnapshotCompression.compress(plain, file);
+            makeRoom(invocation, file, plain);
+            SnapshotCompression.compress(plain, file, invocation::note);
             invocation.print(new SavedView(file.toString(), saved));
         }
+    }
+
+    private void makeRoom(Invocation invocation, Path file, Path newer) {
+        new SnapshotReplacement(stateDirectory).makeRoom(file, newer, invocation::note);
     }
 
     /** Prints the same lines in every format, as etcdctl does. */

@@ -38,16 +38,21 @@ recorded() { sed -n "s/.*\"$1\":\"\{0,1\}\([0-9TZ:-]*\).*/\1/p" "$2" 2>/dev/null
 # Of the snapshots on standard input, with manifests in $1, prints those that count towards the number to keep. If the revision
 # went down between two, the cluster has lost data. Then all before that stay, and so does the first one after it, which
 # shows the loss even when the revision has risen again. This ends with a restore, which raises the revision a lot.
+# A snapshot with a file NAME.before-loss is never deleted.
 counted() {
-    own | while read -r file; do echo "$file $(recorded revision "$1/$file.json")"; done | awk '
-        { names[NR] = $1 }
-        $2 == "" { next }
+    listed=$(cat)
+    printf '%s\n' "$listed" | own | while read -r file; do
+        case $listed in *"$file.before-loss"*) marked=marked ;; *) marked= ;; esac
+        echo "$file $(recorded revision "$1/$file.json") $marked"
+    done | awk '
+        { names[NR] = $1; marked[NR] = $NF == "marked" }
+        $2 !~ /^[0-9]/ { next }
         known && $2 < last { lost = NR }
         known && $2 - last >= 100000000 { lost = 0 }
         { last = $2 + 0; known = 1 }
         END {
             if (lost) print "keeping " names[lost] " and all older snapshots: the cluster had lost data by then" >"/dev/stderr"
-            for (n = lost + 1; n <= NR; n++) print names[n]
+            for (n = lost + 1; n <= NR; n++) if (!marked[n]) print names[n]
         }' 2>&3
 }
 
@@ -67,9 +72,36 @@ expired() {
     [ $(($(date +%s) - since)) -ge "$within" ]
 }
 
+# Whether the listings of the first keys $1 and $2 are from different histories. etcd says when each key was created and changed, so a
+# key that is older than the first listing must be in it. This shows a loss even if the revision has passed its old value.
+diverged() {
+    awk '
+        $1 == "\"Revision\"" { if (NR == FNR) then = $3 + 0; else now = $3 + 0 }
+        $1 == "\"Key\"" { key = substr($0, 10, length($0) - 10); plain = !index(key, "\\") }
+        $1 == "\"CreateRevision\"" { made = $3 + 0 }
+        $1 == "\"More\"" && NR == FNR { whole = $3 == "false" }
+        $1 != "\"ModRevision\"" { next }
+        NR == FNR { created[key] = made; changed[key] = $3 + 0; if (plain) last = key; next }
+        made <= then && (whole || (plain && key <= last)) {
+            if (created[key] != made || ($3 <= then && changed[key] != $3)) differs = 1
+        }
+        END { exit !(differs || now < then) }' "$1" "$2"
+}
+
+mark_loss() {
+    step="look for a loss of data"
+    ask get "" --from-key --keys-only --limit 500 --command-timeout 60s -w fields >"$result.keys.new"
+    previous=$(printf '%s\n' *.db* | own | tail -n 1)
+    if [ -n "$previous" ] && [ -e "$result.keys" ] && diverged "$result.keys" "$result.keys.new"; then
+        echo "keeping $previous: the cluster has lost data since"
+        : >"./$previous.before-loss"
+    fi
+    mv "$result.keys.new" "$result.keys"
+}
+
 prune() {
     step="delete old snapshots"
-    printf '%s\n' *.db *.db.gz | counted . | older "$1" | while read -r old; do
+    printf '%s\n' *.db* | counted . | older "$1" | while read -r old; do
         if expired "$old" "./$old.json"; then rm -- "$old" "$old.json"; fi
     done
 }
@@ -114,6 +146,7 @@ auth=$(ask auth status 2>/dev/null | sed -n 's/^Authentication Status: //p')
 saved=$(date -u +%Y-%m-%dT%H:%M:%SZ)
 name=$cluster-$member-$(echo "$saved" | tr -d :-).db
 [ "$compress" = false ] || name=$name.gz
+mark_loss
 # Makes room if the number to keep was lowered.
 prune "$keep"
 

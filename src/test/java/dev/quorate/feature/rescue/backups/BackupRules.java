@@ -152,6 +152,20 @@ final class BackupRules {
         return series.snapshots().stream().anyMatch(name -> name.saved().equals(from));
     }
 
+    /** After a restore to a much earlier revision, the latest point must be named. */
+    void copyLatest(Path copy) {
+        Program console = agent.consoleElsewhere();
+        Program.Result copied = console.run("snapshot", "copy", destination.location(), copy.toString());
+        if (copied.status() != 0) {
+            String latest = "--rev " + cluster.timeline().current().revision();
+            require(
+                    6,
+                    allowedGaps > 0 && copied.errorText().contains(latest + " for the latest point"),
+                    copied.errorText());
+            console.succeeds("snapshot", "copy", destination.location(), copy.toString(), latest.replace(' ', '='));
+        }
+    }
+
     /** Rule 6, while the agent is stopped. Damages the newest snapshot, if its series has an older one. */
     void judgeTruncatedSnapshot() throws Exception {
         List<SnapshotName> snapshots =
@@ -167,9 +181,7 @@ final class BackupRules {
                 verify.status() != 0 && verify.errorText().contains(name),
                 "verify does not name " + name + ": " + verify.errorText());
         Path copy = work.resolve("from-older.db");
-        Program.Result copied =
-                agent.consoleElsewhere().run("snapshot", "copy", destination.location(), copy.toString());
-        require(6, copied.status() == 0, copied.errorText());
+        copyLatest(copy);
         require(
                 6,
                 digest(new SnapshotFile(copy)) == cluster.timeline().current().digest(),

@@ -71,7 +71,7 @@ final class BackupRun implements AutoCloseable {
         rules.judgeGaps();
         int points = rules.judgePoints();
         Path latest = directory.resolve("latest.db");
-        agent.consoleElsewhere().succeeds("snapshot", "copy", destination.location(), latest.toString());
+        rules.copyLatest(latest);
         rules.judgeDifferences(latest);
         restoreLatestWithEtcdutl(latest);
         rules.judgeTruncatedSnapshot();

@@ -143,7 +143,7 @@ class RealSnapshotsIT {
         Path file = directory.resolve("saved.db");
         try (PartFile part = PartFile.beside(file)) {
             client.maintenance().snapshot(client.endpoints().getFirst(), part);
-            part.finish();
+            part.finish(new SnapshotReplacement(new StateDirectory(file.resolveSibling("home"))), _ -> {});
         }
         return new SnapshotFile(file);
     }

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.Program;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.backup.snapshot.StoredSnapshot;
@@ -65,6 +66,34 @@ class ScheduledSnapshotScriptIT {
                     .singleElement()
                     .matches(revision -> revision >= 3_000_000_000L);
         }
+    }
+
+    @Test
+    void keepsTheSnapshotFromBeforeALossThatTheRevisionDoesNotShow() throws Exception {
+        Tools.require("rclone");
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
+            saveAfterWrites(etcd, "a", "b");
+            saveAfterWrites(etcd, "a", "c");
+        }
+        try (EtcdCluster emptied = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
+            saveAfterWrites(emptied, "x", "a", "b", "c", "y");
+            saveAfterWrites(emptied, "z");
+        }
+
+        for (String destination : List.of("saved", "bucket")) {
+            assertThat(new LocalStorage(directory.resolve(destination)).newestFirst())
+                    .extracting(StoredSnapshot::revision)
+                    .containsExactly(7L, 5L);
+        }
+    }
+
+    private void saveAfterWrites(EtcdCluster etcd, String... keys) throws IOException {
+        Program program = new Program(directory.resolve("home")).withTrailingOptions(etcd.etcdctlFlags());
+        Stream.of(keys).forEach(key -> program.succeeds("put", key, "value"));
+        writeSettings(etcd);
+        long second = Instant.now().getEpochSecond();
+        Waits.await("a later name").until(() -> Instant.now().getEpochSecond() > second);
+        run();
     }
 
     private void writeSettings(EtcdCluster etcd) throws IOException {

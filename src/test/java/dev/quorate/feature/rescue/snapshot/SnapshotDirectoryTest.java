@@ -151,6 +151,35 @@ class SnapshotDirectoryTest {
                 .contains("cannot write a snapshot as a .zip file");
     }
 
+    @Test
+    void pruningKeepsTheLastSnapshotBeforeEachLossAlthoughTheRevisionNeverFell() throws Exception {
+        saveChanges("first.db", 6, "a");
+        saveChanges("before-loss.db", 5, "a", "b");
+        saveChanges("second.db", 4, "x", "y", "z");
+        saveChanges("before-second-loss.db", 3, "x", "y", "z", "x");
+        saveChanges("third.db", 2, "k", "l", "m", "n", "o");
+        saveChanges("newest.db", 1, "k", "l", "m", "n", "o", "p");
+
+        run("snapshot", "prune", directory.toString(), "--keep=1", "--yes");
+        run("snapshot", "prune", directory.toString(), "--keep=1", "--yes");
+
+        assertThat(list())
+                .extracting(StoredSnapshot::name)
+                .containsExactly("newest.db", "before-second-loss.db", "before-loss.db");
+    }
+
+    @Test
+    void aCopyDoesNotReplaceSomebodysJsonFile() throws Exception {
+        save("one.db", "prod", 1);
+        String own = "{\"saved\":\"2026-01-01T00:00:00Z\"}";
+        Path json = Files.writeString(home.resolve("app.db.json"), own);
+
+        Program.Result copied = run("snapshot", "copy", directory + "/one.db", home + "/app.db");
+
+        assertThat(json).hasContent(own);
+        assertThat(copied.errorText()).contains("has no manifest");
+    }
+
     private Program.Result run(String... words) {
         return new Program(home).succeeds(words);
     }
@@ -195,7 +224,16 @@ class SnapshotDirectoryTest {
     }
 
     private void save(String name, String cluster, int days, String clusterId, long revision) throws IOException {
-        Path file = Files.write(directory.resolve(name), TinyDatabase.snapshot());
+        save(name, cluster, days, clusterId, TinyDatabase.snapshot(), revision);
+    }
+
+    private void saveChanges(String name, int days, String... changes) throws IOException {
+        save(name, "prod", days, "a", TinyDatabase.withDigest(TinyDatabase.withChanges(changes)), changes.length);
+    }
+
+    private void save(String name, String cluster, int days, String clusterId, byte[] content, long revision)
+            throws IOException {
+        Path file = Files.write(directory.resolve(name), content);
         String sha256 = new SnapshotFile(file).checkedDigest();
         SnapshotManifest manifest = new SnapshotManifest(
                 NOON.minus(Duration.ofDays(days)),

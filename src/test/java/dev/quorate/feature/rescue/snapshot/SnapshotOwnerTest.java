@@ -47,6 +47,7 @@ class SnapshotOwnerTest {
                 Path.of("a.db"),
                 CREATED,
                 1,
-                SnapshotManifest.parse("{\"saved\":\"%s\",\"clusterId\":\"%s\"}".formatted(CREATED, clusterId)));
+                SnapshotManifest.parse("{\"saved\":\"%s\",\"clusterId\":\"%s\",\"revision\":1,\"sha256\":\"\"}"
+                        .formatted(CREATED, clusterId)));
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.Maintenance;
@@ -19,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SnapshotSaverTest {
 
@@ -229,7 +233,7 @@ class SnapshotSaverTest {
     private Saved save(Path where) throws InterruptedException {
         StateDirectory stateDirectory = new StateDirectory(directory.resolve("home"));
         Sessions sessions = new Sessions(new SessionResolver(Map.of(), new ContextStore(stateDirectory)).forOneLine());
-        return new SnapshotSaver(sessions, new Connections(sessions, settings -> cluster))
+        return new SnapshotSaver(sessions, new Connections(sessions, settings -> cluster), stateDirectory)
                 .save(where, notes::add, notes::add);
     }
 
@@ -239,5 +243,46 @@ class SnapshotSaverTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a b, a b, false",
+        "a b, a b a -b c, false",
+        "a b c, a b, true", // restored from an older snapshot
+        "a b, x y z, true", // started empty, and has passed the old revision
+        "a b, a c b, true",
+        "a b, a b -a -b, true"
+    })
+    void replacesOnlyASnapshotThatTheNewOneContinues(String before, String after, boolean kept) throws Exception {
+        byte[] older = snapshotOf(before);
+        Files.write(file, older);
+        cluster.answering("m1", 1, 1, 100).snapshot("m1", sink -> sink.accept(ByteBuffer.wrap(snapshotOf(after)), 0));
+
+        save();
+
+        assertThat(file).hasBinaryContent(snapshotOf(after));
+        assertThat(names()).hasSize(kept ? 2 : 1);
+        if (kept) {
+            assertThat(directory.resolve(names().getLast())).hasBinaryContent(older);
+        }
+    }
+
+    @Test
+    void keepsEveryFileThatIsNoSnapshot() throws Exception {
+        cluster.answering("m1", 1, 1, 100).snapshot("m1", SnapshotSaverTest::whole);
+        for (String text : List.of("first", "", "second")) {
+            Files.setLastModifiedTime(Files.writeString(file, text), FileTime.fromMillis(0));
+            save();
+        }
+
+        assertThat(names().stream()
+                        .skip(1)
+                        .map(name -> contentOf(directory.resolve(name).toFile())))
+                .containsExactly("first", "second");
+    }
+
+    private static byte[] snapshotOf(String changes) {
+        return TinyDatabase.withDigest(TinyDatabase.withChanges(changes.split(" ")));
     }
 }
