@@ -128,7 +128,7 @@ class GeneratedPagesTest {
         ClusterSpec spec = ClusterSpec.of("prod", members)
                 .withToken("kX2vTq8LmZ4wRb7NcY1s")
                 .withEtcd(EtcdSpec.DEFAULT.withVersion(Advisories.known().recommended()));
-        return SpecWriter.write(AllowedPeers.onlyMembers(spec), "The cluster prod.");
+        return SpecWriter.write(spec, "The cluster prod.");
     }
 
     private String tables() {

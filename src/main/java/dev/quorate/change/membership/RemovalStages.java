@@ -125,6 +125,9 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
         files.addAll(records);
         Path pki = cluster.clusterDirectory().pki();
         layout.certificates(pki, pki.resolve("ca.crt")).forEach(file -> files.add(file.target()));
+        layout.revocationLists().values().stream()
+                .filter(list -> list.startsWith(layout.spec().certificates().directory()))
+                .forEach(files::add);
         List<Path> directories = layout.directories().reversed().stream()
                 .filter(directory -> !directory.shared())
                 .map(NodeDirectory::path)

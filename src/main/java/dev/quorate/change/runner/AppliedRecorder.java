@@ -73,6 +73,9 @@ final class AppliedRecorder implements StepGate, PlanListener {
         if (!found.equals(recorded) && TlsSwitchRecord.of(directory).equals(recorded)) {
             TlsSwitchRecord.write(directory, found.orElseThrow());
         }
+        if (cluster.isNew() && cluster.applied().safeDefaults()) {
+            journal.setSafeDefaults(true);
+        }
         if (!Files.exists(directory.file())) {
             save();
         }

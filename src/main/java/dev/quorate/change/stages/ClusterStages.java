@@ -198,6 +198,10 @@ public final class ClusterStages {
                 .onlyIf(spec.tls().needsCertificates());
     }
 
+    Stage copyRevocationLists() {
+        return CopyRevocationList.of(cluster, options.recovering());
+    }
+
     /** Like {@link #distributeCertificates}, while another member is rebuilt: certificates that were issued elsewhere stay. */
     public Stage updateCertificates() {
         List<MemberSteps> own = members.stream()

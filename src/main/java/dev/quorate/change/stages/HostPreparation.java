@@ -40,6 +40,7 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
 
     /** What is made on this machine for the hosts. */
     public List<Stage> here() {
+ cluster.cluster().requireVersionIfNew();
         return List.of(stages.issueCertificates(), stages.fetchEtcd());
     }
 
@@ -94,7 +95,7 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
                 programs,
                 List.of(stages.createUsers(), stages.admitUsers()),
                 directories,
-                List.of(CopyRevocationList.of(cluster)),
+                List.of(stages.copyRevocationLists()),
                 certificates,
                 List.of(stages.recordInstallations(), CheckPeerTrust.of(cluster)),
                 configuration,
@@ -108,7 +109,7 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
                 stages.configureFirewalls(),
                 prepareLogs(),
                 CheckPeerName.of(cluster),
-                CopyRevocationList.of(cluster));
+                stages.copyRevocationLists());
     }
 
     Stage prepareLogs() {

@@ -1,5 +1,6 @@
 package dev.quorate.cluster.home;
 
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
@@ -37,8 +38,18 @@ public record AppliedJournal(ClusterDirectory directory) {
         memberFiles().stream()
                 .filter(name -> NodeSpec.isValidName(name) && !name.endsWith(BACKUP))
                 .forEach(name -> valid(directory.moves().resolve(name)).ifPresent(file -> switched.put(name, file)));
-        var settings = new AppliedSettings(complete(), switched, Optional.empty(), TlsSwitchRecord.of(directory));
+        var settings = new AppliedSettings(complete(), switched, Optional.empty(), TlsSwitchRecord.of(directory), hasSafeDefaults());
         return valid(directory.target()).map(settings::towards).orElse(settings);
+    }
+
+    /** The file of an adopted cluster lists all its options. */
+    private boolean hasSafeDefaults() {
+        return Files.exists(directory.path(StateFile.SAFE_DEFAULTS)) && !Files.exists(directory.adopted());
+    }
+
+    /** See {@link AppliedSettings#safeDefaults}. */
+    public void setSafeDefaults(boolean present) {
+        write(directory.path(StateFile.SAFE_DEFAULTS), present ? Optional.of("") : Optional.empty());
     }
 
     /** The first releases kept only the saved cluster file. */
@@ -48,7 +59,7 @@ public record AppliedJournal(ClusterDirectory directory) {
 
     /** See {@link AppliedSettings#isWithoutCertificates}. It needs none of the other files. */
     boolean isWithoutCertificates() {
-        return new AppliedSettings(valid(directory.applied()), Map.of(), Optional.empty(), Optional.empty())
+        return new AppliedSettings(valid(directory.applied()), Map.of(), Optional.empty(), Optional.empty(), false)
                 .isWithoutCertificates();
     }
 

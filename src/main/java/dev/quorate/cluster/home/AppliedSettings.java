@@ -1,5 +1,6 @@
 package dev.quorate.cluster.home;
 
+import dev.quorate.model.spec.SafeDefaults;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.TlsSwitch;
 import dev.quorate.model.spec.file.ClusterDocument;
@@ -19,12 +20,13 @@ import java.util.stream.Stream;
  * @param switched the file of each member that has been given another one since; a move counts from its beginning
  * @param target the file that a change has begun to apply
  * @param tlsSwitch an unfinished switch to TLS, whose phase overrides the TLS modes of all these files
+ * @param safeDefaults whether all these files have the {@link SafeDefaults}
  */
 public record AppliedSettings(
         Optional<ClusterDocument> complete,
         Map<String, ClusterDocument> switched,
         Optional<ClusterDocument> target,
-        Optional<TlsSwitch> tlsSwitch) {
+        Optional<TlsSwitch> tlsSwitch, boolean safeDefaults) {
 
     public AppliedSettings {
         switched = Collections.unmodifiableMap(new TreeMap<>(switched));
@@ -66,18 +68,27 @@ public record AppliedSettings(
         return complete.filter(file -> !file.spec().tls().needsCertificates()).isPresent();
     }
 
-    /** The settings of {@code file} in the present phase of a switch to TLS. */
+    /** What {@code file} means for this cluster, in the present phase of a switch to TLS. */
     ClusterSpec inPhase(ClusterDocument file) {
-        return tlsSwitch.map(change -> change.applyTo(file.spec())).orElseGet(file::spec);
+        return meaning(file, tlsSwitch);
+    }
+
+    ClusterSpec meaning(ClusterDocument file, Optional<TlsSwitch> phase) {
+        ClusterSpec spec = phase.map(change -> change.applyTo(file.spec())).orElseGet(file::spec);
+        return safeDefaults ? new SafeDefaults(spec).applied() : spec;
+    }
+
+    AppliedSettings withSafeDefaults() {
+        return new AppliedSettings(complete, switched, target, tlsSwitch, true);
     }
 
     AppliedSettings during(TlsSwitch change) {
-        return new AppliedSettings(complete, switched, target, Optional.of(change));
+        return new AppliedSettings(complete, switched, target, Optional.of(change), safeDefaults);
     }
 
     /** After a change has begun to apply {@code file}. */
     public AppliedSettings towards(ClusterDocument file) {
-        return new AppliedSettings(complete, switched, Optional.of(file).filter(this::differs), tlsSwitch);
+        return new AppliedSettings(complete, switched, Optional.of(file).filter(this::differs), tlsSwitch, safeDefaults);
     }
 
     /** After {@code member} has been given {@code file}. */
@@ -87,7 +98,7 @@ public record AppliedSettings(
         if (differs(file)) {
             members.put(member, file);
         }
-        return new AppliedSettings(complete, members, target, tlsSwitch);
+        return new AppliedSettings(complete, members, target, tlsSwitch, safeDefaults);
     }
 
     /** After {@code member} has returned to the file that all members matched last. */
@@ -98,7 +109,7 @@ public record AppliedSettings(
     /** After a change was given up. Its target becomes a draft again, unless a member already runs it. */
     public AppliedSettings abandoned() {
         return switched.isEmpty() && tlsSwitch.isEmpty()
-                ? new AppliedSettings(complete, switched, Optional.empty(), tlsSwitch)
+                ? new AppliedSettings(complete, switched, Optional.empty(), tlsSwitch, safeDefaults)
                 : this;
     }
 
@@ -108,7 +119,7 @@ public record AppliedSettings(
             ClusterDocument edited = ClusterDocument.parse(file.file(), edits.madeIn(file.text(), _ -> true));
             return edited.faults().isEmpty() ? edited : ClusterDocument.parse(file.file(), edits.after());
         };
-        var result = new AppliedSettings(complete.map(amend), Map.of(), Optional.empty(), tlsSwitch);
+        var result = new AppliedSettings(complete.map(amend), Map.of(), Optional.empty(), tlsSwitch, safeDefaults);
         for (Map.Entry<String, ClusterDocument> member : switched.entrySet()) {
             result = result.with(member.getKey(), amend.apply(member.getValue()));
         }

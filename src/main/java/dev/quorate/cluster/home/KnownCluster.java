@@ -1,5 +1,9 @@
 package dev.quorate.cluster.home;
 
+import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.adapter.etcd.Advisories;
+import dev.quorate.model.spec.file.FileSettings;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.base.failure.ExitCode;
@@ -115,12 +119,36 @@ public record KnownCluster(
     /** The same settings, with the records as they are now. */
     public KnownCluster reread() {
         AppliedSettings now = AppliedSettings.read(clusterDirectory);
-        return new KnownCluster(
+        var read = new KnownCluster(
                 document,
                 now.inPhase(document),
                 clusterDirectory,
                 now,
                 bases.isEmpty() ? List.of() : List.of(document.text()));
+        return applied.safeDefaults() ? read.toCreate() : read;
+    }
+
+    /**
+     * For a command that creates the cluster if it is new: it then gets the safe defaults. If the hosts show that it exists after all,
+     * the command begins again.
+     */
+    public KnownCluster toCreate() {
+        if (!isNew() || Files.exists(clusterDirectory.adopted()) || !MemberOwner.of(spec).allows(OwnerTask.CREATE)) {
+            return this;
+        }
+        AppliedSettings safe = applied.withSafeDefaults();
+        return new KnownCluster(document, safe.inPhase(document), clusterDirectory, safe, bases);
+    }
+
+    /** @throws OperatorException if the cluster is new and its file has no version, which stands for an old release */
+    public void requireVersionIfNew() {
+        if (isNew() && !new ClusterText(document.text()).has("etcd", "version")) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "%s does not specify etcd.version, which a new cluster needs".formatted(document.file()),
+                    "add the line 'etcd: {version: %s}', or set version in the section etcd"
+                            .formatted(Advisories.known().recommended()));
+        }
     }
 
     /** The same cluster, as its directory describes it now, without a draft. */
@@ -130,18 +158,18 @@ public record KnownCluster(
 
     /** The same cluster in another phase of a switch to TLS. */
     public KnownCluster during(TlsSwitch change) {
-        return new KnownCluster(document, change.applyTo(document.spec()), clusterDirectory, applied, bases);
+        return new KnownCluster(document, applied.meaning(document, Optional.of(change)), clusterDirectory, applied, bases);
     }
 
     /** The same cluster, whose hosts show the phase of {@code change} instead of the recorded one. */
     public KnownCluster foundIn(TlsSwitch change) {
         return new KnownCluster(
-                document, change.applyTo(document.spec()), clusterDirectory, applied.during(change), bases);
+                document, applied.meaning(document, Optional.of(change)), clusterDirectory, applied.during(change), bases);
     }
 
     /** The same cluster after a switch to TLS. */
     public KnownCluster switched() {
-        return new KnownCluster(document, document.spec(), clusterDirectory, applied, bases);
+        return new KnownCluster(document, applied.meaning(document, Optional.empty()), clusterDirectory, applied, bases);
     }
 
     /**

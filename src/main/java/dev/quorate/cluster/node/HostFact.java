@@ -99,6 +99,10 @@ public record HostFact(Kind kind, String id, List<String> details) {
         DRIFT,
         /** The same, so that other users can read its keys or its data. */
         EXPOSED_SECRET,
+        /** It does not compare its data with the other members when it starts. */
+        NO_CORRUPTION_CHECK,
+        /** It would accept a revoked certificate. */
+        NO_REVOCATION_LIST,
         /** It would start without its data. */
         UNGUARDED,
         /** Its host cannot take the drop-in that prevents that. */

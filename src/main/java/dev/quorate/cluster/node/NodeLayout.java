@@ -1,5 +1,7 @@
 package dev.quorate.cluster.node;
 
+import java.util.TreeMap;
+import dev.quorate.model.spec.TlsMode;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileAccess.Owner;
 import dev.quorate.adapter.remote.Host;
@@ -350,6 +352,19 @@ public record NodeLayout(
         return profile.client().equals(ProfileSpec.MEMBER)
                 ? certificates.server(member)
                 : certificates.client(member, profile.client());
+    }
+
+    /** Its revocation lists, each with the first option that names it. A relative path and a credential of the unit are not ours. */
+    public Map<Setting, Path> revocationLists() {
+        Map<Setting, Path> lists = new TreeMap<>();
+        NodeSettings settings = settings();
+        for (Setting option : List.of(Setting.CLIENT_CRL_FILE, Setting.PEER_CRL_FILE)) {
+            TlsMode mode = option.equals(Setting.PEER_CRL_FILE) ? spec.tls().peers() : spec.tls().clients();
+            Optional<Path> file = mode == TlsMode.MUTUAL ? settings.path(option) : Optional.empty();
+            file.filter(path -> path.isAbsolute() && !UnitCredentials.include(path) && !lists.containsValue(path))
+                    .ifPresent(path -> lists.put(option, path));
+        }
+        return lists;
     }
 
     /** The directories to create, parents first. */

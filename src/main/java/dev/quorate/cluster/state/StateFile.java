@@ -19,6 +19,8 @@ public enum StateFile {
     ADOPTED("adopted", Format.CLUSTER_NAME, Sharing.WITH_FILE, Deletion.NEVER, Trait.DESCRIBES_FILE),
     /** Marks an adopted cluster whose file has been compared with all hosts. */
     ADOPTION_VERIFIED("adoption-verified", Format.TEXT, Sharing.WITH_FILE, Deletion.NEVER, Trait.DESCRIBES_FILE),
+    /** Marks a cluster that was created with the {@code SafeDefaults}: {@code AppliedJournal}. */
+    SAFE_DEFAULTS("safe-defaults", Format.TEXT, Sharing.WITH_FILE, Deletion.WITH_CLUSTER),
     /** The client URLs that were added while an earlier one still works: {@code AddressChange}. */
     ADDED_ENDPOINTS("added-endpoints", Format.TEXT, Sharing.WITH_FILE, Deletion.WITH_CLUSTER),
     /** The unfinished operations: {@code OperationJournal}. */

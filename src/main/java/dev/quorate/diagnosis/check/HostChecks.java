@@ -131,6 +131,14 @@ public final class HostChecks {
         cluster.report(HostFact.Kind.GUARD_REFUSED, Severity.NOTE, findings);
     }
 
+    public static void corruptionCheck(ExaminedCluster cluster, Findings findings) {
+        cluster.report(HostFact.Kind.NO_CORRUPTION_CHECK, Severity.NOTE, findings);
+    }
+
+    public static void revocationList(ExaminedCluster cluster, Findings findings) {
+        cluster.report(HostFact.Kind.NO_REVOCATION_LIST, Severity.NOTE, findings);
+    }
+
     /** Finds members that Quorate could not replace or restore. */
     public static void repair(ExaminedCluster cluster, Findings findings) {
         cluster.report(HostFact.Kind.UNREPAIRABLE, Severity.WARNING, findings);

@@ -1,5 +1,9 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.SafeDefaults;
+import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.change.membership.CheckRepairable;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
@@ -43,6 +47,26 @@ record FileComparison(Set<String> members, boolean onlySecrets) implements Clust
                 : operations.preview().of(cluster, this).outcomes()) {
             facts.computeIfAbsent(outcome.step().target(), _ -> new ArrayList<>())
                     .addAll(facts(outcome));
+        }
+        if (!onlySecrets) {
+            List<HostFact> lacking = lackingDefaults(cluster.spec());
+            members.forEach(member -> facts.computeIfAbsent(member, _ -> new ArrayList<>()).addAll(lacking));
+        }
+        return facts;
+    }
+
+    /** What an older or adopted cluster lacks of a new one, unless its file rules that out. */
+    private static List<HostFact> lackingDefaults(ClusterSpec spec) {
+        var defaults = new SafeDefaults(spec);
+        MemberOwner owner = MemberOwner.of(spec);
+        List<HostFact> facts = new ArrayList<>();
+        Map<Setting, String> checks = defaults.corruptionChecks();
+        if (owner.allows(OwnerTask.CONFIGURE) && checks.containsKey(Setting.INITIAL_CORRUPT_CHECK)) {
+            facts.add(HostFact.of("no-corruption-check", defaults.command(checks)));
+        }
+        Map<Setting, String> lists = defaults.revocationLists();
+        if (owner.allows(OwnerTask.CREATE) && !lists.isEmpty()) {
+            facts.add(HostFact.of("no-revocation-list", defaults.command(lists)));
         }
         return facts;
     }

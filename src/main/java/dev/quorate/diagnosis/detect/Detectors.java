@@ -232,6 +232,8 @@ public final class Detectors {
             check("temporary-storage", "hosts", SHOWN, HostChecks::temporaryStorage, HOST)
                     .judgedBy(RiskDetectors::temporaryStorage),
             check("container-volume", "hosts", SHOWN, HostChecks::volume, HOST),
+            check("no-corruption-check", "hosts", SHOWN, HostChecks::corruptionCheck, HOST_FILES),
+            check("no-revocation-list", "hosts", SHOWN, HostChecks::revocationList, HOST_FILES),
             check("empty-start", "hosts", SHOWN, HostChecks::emptyStart, HOST_FILES),
             check("repair", "hosts", SHOWN, HostChecks::repair, HOST_FILES),
             check("drift", "hosts", BLOCKS, HostChecks::drift, HOST_FILES));

@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.reading;
 
+import java.util.Comparator;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.cluster.node.MemberOwner;
@@ -43,9 +44,8 @@ public record PeerTrust(Accepts accepts, AllowedPeers allowed, List<String> shar
         }
         Optional<CertificateChain> own = new CertificatesInUse(layout).chain(Setting.PEER_CERT_FILE);
         List<String> shared = spec.certificates().names().loopback().stream()
-                .filter(name -> !HostRules.isAddress(name)
-                        && own.isPresent()
-                        && own.get().leaf().covers(name))
+                .filter(name -> own.isPresent() && own.get().leaf().covers(name))
+ .sorted(Comparator.comparing(HostRules::isAddress))
                 .toList();
         return Optional.of(
                 new PeerTrust(accepts(layout), AllowedPeers.of(layout.node().settings()), shared, editing(spec)));

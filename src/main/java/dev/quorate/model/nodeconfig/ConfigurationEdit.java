@@ -62,14 +62,14 @@ public record ConfigurationEdit(MemberTexts texts, List<String> failed) {
             Setting name = setting.in(wanted.version()).map(OptionName::setting).orElse(setting);
             boolean renamed = !name.equals(setting) && differing.contains(name);
             if (renamed || isRefused(setting, taken)) {
-                edit = edit.with(setting, Optional.empty());
+                edit = edit.with(setting, Optional.empty(), wanted.version());
             }
         }
         for (Setting setting : refusedEmptyFlags(taken, wanted.version())) {
-            edit = edit.edited(setting, Optional.empty());
+            edit = edit.edited(setting, Optional.empty(), wanted.version());
         }
         for (Setting setting : differing) {
-            edit = edit.with(setting, Optional.ofNullable(goal.get(setting)));
+            edit = edit.with(setting, Optional.ofNullable(goal.get(setting)), wanted.version());
         }
         return edit;
     }
@@ -118,15 +118,15 @@ public record ConfigurationEdit(MemberTexts texts, List<String> failed) {
         return value.or(() -> Optional.ofNullable(DEFAULTS.get(setting))).map(setting::meaning);
     }
 
-    private ConfigurationEdit with(Setting setting, Optional<String> value) {
+    private ConfigurationEdit with(Setting setting, Optional<String> value, EtcdVersion version) {
         if (texts.settings(Optional.empty()).settings().get(setting).equals(value)) {
             return this;
         }
-        return edited(setting, value);
+        return edited(setting, value, version);
     }
 
-    private ConfigurationEdit edited(Setting setting, Optional<String> value) {
-        var edit = new SettingEdit(texts, setting);
+    private ConfigurationEdit edited(Setting setting, Optional<String> value, EtcdVersion version) {
+        var edit = new SettingEdit(texts, setting, version);
         Optional<MemberTexts> edited = value.isPresent() ? edit.set(value.get()) : edit.remove();
         List<String> all = new ArrayList<>(failed);
         if (edited.isEmpty()) {

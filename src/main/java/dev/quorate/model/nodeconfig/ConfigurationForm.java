@@ -21,7 +21,7 @@ public enum ConfigurationForm {
     public String render(NodeSettings settings, EtcdVersion version) {
         NodeSettings named = settings.namedFor(version, this);
         return switch (this) {
-            case YAML_FILE -> YamlConfiguration.of(named);
+            case YAML_FILE -> YamlConfiguration.of(named, version);
             case ENVIRONMENT_FILE -> EnvironmentConfiguration.of(named);
             case FLAGS -> String.join("\n", FlagConfiguration.of(named)) + "\n";
         };

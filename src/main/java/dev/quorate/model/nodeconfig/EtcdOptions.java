@@ -85,7 +85,7 @@ record EtcdOptions(Optional<EtcdVersion> version) {
     /** The key that an unknown {@code key} of {@code section} was probably meant to be. */
     Optional<String> nearestKey(String section, String key) {
         List<String> keys = Setting.table().inFile().stream()
-                .filter(setting -> setting.section().equals(section) && isInFile(setting))
+                .filter(setting -> setting.section().equalsIgnoreCase(section) && isInFile(setting))
                 .map(Setting::yamlKey)
                 .toList();
         return Nearest.to(key.toLowerCase(Locale.ROOT).replace('_', '-'), keys);

@@ -27,6 +27,9 @@ public final class Setting implements Comparable<Setting> {
     private static final Set<String> NOT_EMPTY_BY_DEFAULT =
             Set.of("name", "initial-cluster-state", "initial-cluster-token", "auth-token", "cors");
 
+    /** The one release that clears {@code PeerTLSInfo.AllowedHostname} after it has read it. */
+    private static final EtcdVersion OVERWRITES_OTHER_KEY = new EtcdVersion(3, 5, 14);
+
     public static final Setting NAME = known("name");
     public static final Setting DATA_DIR = known("data-dir");
     public static final Setting WAL_DIR = known("wal-dir");
@@ -66,6 +69,8 @@ public final class Setting implements Comparable<Setting> {
     public static final Setting AUTO_COMPACTION_MODE = known("auto-compaction-mode");
     public static final Setting AUTO_COMPACTION_RETENTION = known("auto-compaction-retention");
     public static final Setting GRPC_KEEPALIVE_INTERVAL = known("grpc-keepalive-interval");
+    public static final Setting INITIAL_CORRUPT_CHECK = known("experimental-initial-corrupt-check");
+    public static final Setting COMPACT_HASH_CHECK = known("experimental-compact-hash-check-enabled");
     public static final Setting ENABLE_GRPC_GATEWAY = known("enable-grpc-gateway");
     public static final Setting ENABLE_V2 = known("enable-v2");
     public static final Setting AUTH_TOKEN = known("auth-token");
@@ -186,6 +191,26 @@ public final class Setting implements Comparable<Setting> {
     /** The releases that read it from a configuration file. */
     Releases inFile() {
         return row.file();
+    }
+
+    /** The row with the key that makes {@code version} read {@code value} from a configuration file; empty if there is none. */
+    Optional<Setting> keyIn(EtcdVersion version, String value) {
+        if (inFile().include(version)) {
+            return Optional.of(this);
+        }
+        return otherKey().filter(_ -> !value.contains(",") && !version.equals(OVERWRITES_OTHER_KEY));
+    }
+
+    /** The row of an undocumented key for one value of this option, for releases that lack the documented key. */
+    Optional<Setting> otherKey() {
+        return all().stream()
+                .filter(other -> !other.equals(this) && other.option().equals(this))
+                .findFirst();
+    }
+
+    /** The option that this row's key sets in a configuration file. */
+    Setting option() {
+        return isFlag() ? this : successor().map(OptionName::setting).orElse(this);
     }
 
     /** Its block in the configuration file; empty for the top level. */

@@ -1,5 +1,6 @@
 package dev.quorate.model.nodeconfig;
 
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.OperatorException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  * Changes one setting in the files of a member, in the place where it is set. Each possible edit is tried in memory, and accepted
  * only if etcd then gets the new value and all its other settings unchanged.
  */
-record SettingEdit(MemberTexts texts, Setting setting) {
+record SettingEdit(MemberTexts texts, Setting setting, EtcdVersion version) {
 
     /** The files with the setting set to {@code value}; empty if no edit has that effect. */
     Optional<MemberTexts> set(String value) {
@@ -41,6 +42,7 @@ record SettingEdit(MemberTexts texts, Setting setting) {
                 files(),
                 file -> Stream.of(
                                 new YamlLines(texts.text(file)).removed(setting),
+ setting.otherKey().map(new YamlLines(texts.text(file))::removed).orElse(List.of()),
                                 new FlagText(texts.text(file)).removed(setting),
                                 List.of(texts.variables(file).removed(setting.variable())))
                         .flatMap(List::stream));
@@ -76,13 +78,14 @@ record SettingEdit(MemberTexts texts, Setting setting) {
                         files,
                         file -> Stream.concat(
                                 new FlagText(texts.text(file)).changed(setting, value).stream(),
-                                new YamlLines(texts.text(file)).changed(setting, value).stream())));
+                                Stream.concat(Stream.of(setting), setting.otherKey().stream()).flatMap(key -> new YamlLines(texts.text(file)).changed(key, value).stream()))));
     }
 
     private Stream<MemberTexts> additions(List<Path> files, String value) {
         ConfigurationForm form = texts.settings(Optional.empty()).form();
         if (form == ConfigurationForm.YAML_FILE) {
-            return each(files, file -> new YamlLines(texts.text(file)).added(setting, value).stream());
+            Setting key = setting.keyIn(version, value).orElse(setting);
+return each(files, file -> new YamlLines(texts.text(file)).added(key, value).stream());
         }
         boolean hasVariables = files().stream()
                 .anyMatch(file -> texts.text(file).isEmpty()

@@ -40,7 +40,7 @@ final class SettingTable {
         Setting setting = new Setting(settings.size(), row);
         settings.put(row.name(), setting);
         if (!row.file().isEmpty()) {
-            keys.put(row.key(), setting);
+            keys.put(row.key().toLowerCase(Locale.ROOT), setting);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.model.nodeconfig;
 
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.time.GoDuration;
 import dev.quorate.kernel.output.YamlText;
 import java.util.Arrays;
@@ -12,10 +13,11 @@ final class YamlConfiguration {
 
     private YamlConfiguration() {}
 
-    static String of(NodeSettings settings) {
+    static String of(NodeSettings settings, EtcdVersion version) {
         Map<String, StringBuilder> sections = new LinkedHashMap<>();
         sections.put("", new StringBuilder());
-        settings.values().forEach((setting, value) -> {
+        settings.values().forEach((option, value) -> {
+ Setting setting = option.keyIn(version, value).orElseThrow();
             sections.computeIfAbsent(setting.section(), name -> new StringBuilder(name + ":\n"))
                     .append(setting.section().isEmpty() ? "" : "  ")
                     .append(setting.yamlKey() + ": " + value(setting, value) + "\n");

@@ -124,7 +124,7 @@ final class YamlOptions {
 
     private void put(Key key, Setting option, String value) {
         if (!value.isEmpty()) {
-            collector.replace(Optional.of(option).filter(Setting::isFlag), key.path(), value);
+            collector.replace(Optional.of(option.option()).filter(Setting::isFlag), key.path(), value);
         }
     }
 

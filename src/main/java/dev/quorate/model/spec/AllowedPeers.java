@@ -1,5 +1,7 @@
 package dev.quorate.model.spec;
 
+import dev.quorate.adapter.x509.CertificateProfile;
+import java.util.Comparator;
 import dev.quorate.adapter.x509.AlternativeName;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateRequest;
@@ -14,12 +16,6 @@ import java.util.Optional;
  * one that has no host name even from any address. etcd applies the rule to incoming and outgoing connections.
  */
 public record AllowedPeers(List<String> commonNames, List<String> hostNames) {
-
-    /**
-     * The certificates of members have it in every mode, and those of clients do not. So, unlike a list of members or a second CA,
-     * it needs no new certificates, and nothing changes when the cluster grows or rotates its CA.
-     */
-    public static final String USUAL_NAME = "localhost";
 
     public static AllowedPeers of(NodeSettings settings) {
         return new AllowedPeers(
@@ -37,21 +33,34 @@ public record AllowedPeers(List<String> commonNames, List<String> hostNames) {
                 .toList();
     }
 
-    /** A new cluster that requires the usual name, with flags if its etcd cannot read that option from a file. */
+    /**
+     * A loopback name that tells members from clients. The certificates of members have those names in every mode. So, unlike a list
+     * of members or a second CA, it needs no new certificates, and nothing changes when the cluster grows or rotates its CA.
+     */
+    static Optional<String> nameOfMembers(ClusterSpec spec) {
+        var certificates = new ClusterCertificates(spec);
+        List<CertificateRequest> peers = spec.members().stream().map(certificates::peerRequest).toList();
+        List<CertificateRequest> clients = certificates.plan().requests().stream()
+                .filter(request -> request.profile() == CertificateProfile.CLIENT)
+                .toList();
+        return spec.certificates().names().loopback().stream()
+                .filter(name -> !name.contains("*"))
+                .sorted(Comparator.comparing(HostRules::isAddress))
+                .filter(name -> {
+                    var rule = new AllowedPeers(List.of(), List.of(name));
+                    return peers.stream().allMatch(rule::admits) && clients.stream().noneMatch(rule::admits);
+                })
+                .findFirst();
+    }
+
     public static ClusterSpec onlyMembers(ClusterSpec spec) {
-        ConfigurationSpec configuration = spec.configuration();
-        NodeSettings options =
-                new NodeSettings(configuration.options()).with(Setting.PEER_CERT_ALLOWED_HOSTNAME, USUAL_NAME);
-        if (!isConfigurable(spec)) {
-            configuration = configuration.withForm(ConfigurationSpec.Form.FLAGS, configuration.file());
-        }
-        return spec.withConfiguration(configuration.withOptions(options.values()));
+        return new SafeDefaults(spec).applied();
     }
 
     /** Whether the etcd of {@code spec} reads the rule in the form that it is configured in. */
     public static boolean isConfigurable(ClusterSpec spec) {
         return NodeSettings.NONE
-                .with(Setting.PEER_CERT_ALLOWED_HOSTNAME, USUAL_NAME)
+                .with(Setting.PEER_CERT_ALLOWED_HOSTNAME, "localhost")
                 .fit(spec.etcd().version(), spec.configuration().form().rendered());
     }
 

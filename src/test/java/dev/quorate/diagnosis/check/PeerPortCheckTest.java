@@ -32,8 +32,10 @@ class PeerPortCheckTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         token: t                                                 | run 'cluster up --option peer-cert-allowed-hostname=localhost'
-        etcd: {version: 3.4.23}                                  | set configuration.form to flags; then run
-        certificates: {loopback-names: [127.0.0.1]}              | on a machine that has the CA, add peer.localhost
+        etcd: {version: 3.4.23}                                  | run 'cluster up --option peer-cert-allowed-hostname=localhost'
+            etcd: {version: 3.5.14}                                  | set configuration.form to flags; then run
+        certificates: {loopback-names: [127.0.0.1]}              | run 'cluster up --option peer-cert-allowed-hostname=127.0.0.1'
+            certificates: {loopback-names: []}                       | on a machine that has the CA, add peer.localhost
         configuration: {tls: {peers: auto}}                      | restrict the peer port
         configuration: {options: {peer-cert-allowed-cn: client}} | give the client a new certificate
         """)

@@ -88,7 +88,7 @@ class RecommendedSettingsIT {
     private static Optional<String> sample(Setting setting) {
         return switch (setting.flag()) {
             case "listen-metrics-urls", "listen-client-http-urls" -> Optional.of(url("http"));
-            case "peer-cert-allowed-hostname" -> Optional.of(AllowedPeers.USUAL_NAME);
+            case "peer-cert-allowed-hostname" -> Optional.of("localhost");
             case "client-crl-file", "peer-crl-file" -> Optional.of(revocationList.toString());
             case "auth-token" -> Optional.of(signedTokens());
             default ->

@@ -70,8 +70,7 @@ public record ClusterFileCommands(ClusterChoice choice, NewCluster newCluster, N
 
     private void init(Invocation invocation) throws IOException, InterruptedException {
         InitRequest request = InitRequest.of(invocation, newCluster);
-        ClusterSpec designed = newCluster.design(invocation, request.name(), request.members());
-        ClusterSpec spec = request.like().isPresent() ? designed : AllowedPeers.onlyMembers(designed);
+        ClusterSpec spec = newCluster.design(invocation, request.name(), request.members());
         ClusterDocument document = newCluster.write(invocation, spec, request.heading());
         FindingsView report = new FindingsView(findings(invocation, document, NameResolver.OFF), "no problems found");
         invocation.note("lint: " + report.summary());
@@ -85,7 +84,7 @@ public record ClusterFileCommands(ClusterChoice choice, NewCluster newCluster, N
     }
 
     private void show(Invocation invocation) {
-        ClusterSpec spec = choice.read(invocation).spec();
+        ClusterSpec spec = choice.draft(invocation).spec();
         if (invocation.get(MEMBER).isPresent()) {
             invocation.print(new MemberFileView(
                     spec, MemberFileView.member(spec, invocation.get(MEMBER).get())));

@@ -30,6 +30,8 @@ record ShortReport(DoctorReport report) {
             "client-no-tls",
             "peer-no-tls",
             "client-as-peer",
+"no-corruption-check",
+"no-revocation-list",
             "known-bug",
             "even-voters",
             "empty-start",

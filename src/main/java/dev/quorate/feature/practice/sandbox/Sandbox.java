@@ -94,11 +94,11 @@ public record Sandbox(StateDirectory stateDirectory, ClusterHosts hosts, NewSand
     KnownCluster wanted(SandboxRequest request) throws InterruptedException {
         Optional<KnownCluster> present = find();
         if (present.isEmpty()) {
-            return known(design.spec(request));
+            return known(design.spec(request)).toCreate();
         }
         ClusterSpec spec = present.get().spec();
         request.requireMatch(spec, clusterDirectory().file());
-        return present.get().isNew() && !hasBegun(spec) ? known(design.withFreePorts(spec)) : present.get();
+        return present.get().isNew() && !hasBegun(spec) ? known(design.withFreePorts(present.get().document().spec())).toCreate() : present.get();
     }
 
     /**

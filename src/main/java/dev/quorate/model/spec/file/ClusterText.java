@@ -123,6 +123,11 @@ public record ClusterText(String text) {
                         ExitCode.INVALID_INPUT, "the cluster file has no member named \"" + name + "\""));
     }
 
+    /** Whether it sets {@code section.key}. */
+    public boolean has(String section, String key) {
+        return !FileSettings.of(text).get(SettingPath.of(section, key)).isEmpty();
+    }
+
     /** This text with {@code value} at {@code section.key}. A key that is not set yet becomes the first of its section. */
     public ClusterText with(String section, String key, String value) {
         Node root = root();

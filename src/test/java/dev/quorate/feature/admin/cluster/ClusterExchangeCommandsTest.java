@@ -344,7 +344,7 @@ class ClusterExchangeCommandsTest {
         console.run("cluster", "import", "again", inventory.toString());
 
         ClusterSpec prod = ClusterFile.load(console.file("prod"));
-        assertThat(AllowedPeers.onlyMembers(ClusterFile.load(console.file("again"))))
+        assertThat(ClusterFile.load(console.file("again")))
                 .isEqualTo(prod.named("again"));
     }
 

@@ -1,0 +1,55 @@
+package dev.quorate.change.runner;
+
+import dev.quorate.base.job.Tolerated;
+import dev.quorate.model.spec.SafeDefaults;
+import java.util.Optional;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.cluster.node.NodeLayout;
+import java.util.List;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.model.spec.ClusterSpec;
+import java.util.ArrayList;
+import dev.quorate.cluster.home.AppliedJournal;
+
+/** Tells from the members' files whether a cluster without a record has the safe defaults, so that no plan adds or removes them. */
+final class FoundDefaults {
+
+    private FoundDefaults() {}
+
+    /** Notes the answer in the journal of {@code cluster}, which is still new there. Without a file to read, the journal stays. */
+    static void learn(KnownCluster cluster, List<NodeLayout> reached) throws InterruptedException {
+        List<Boolean> answers = new ArrayList<>();
+        for (NodeLayout layout : reached) {
+            written(layout).ifPresent(found -> answers.add(hasAll(found, cluster.document().spec(), layout)));
+        }
+        if (!answers.isEmpty()) {
+            new AppliedJournal(cluster.clusterDirectory()).setSafeDefaults(answers.contains(true));
+        }
+    }
+
+    private static Optional<NodeSettings> written(NodeLayout layout) throws InterruptedException {
+        try {
+            return layout.host().files().exists(layout.node().configuration().file())
+                    ? layout.runtime()
+                            .definitions()
+                            .texts(layout)
+                            .map(texts -> texts.settings(Optional.empty()).settings())
+                    : Optional.empty();
+        } catch (OperatorException e) {
+            Tolerated.failure("read the settings of " + layout.name(), e);
+            return Optional.empty();
+        }
+    }
+
+    private static boolean hasAll(NodeSettings found, ClusterSpec file, NodeLayout layout) {
+        NodeSettings without = settings(file, layout);
+        return settings(new SafeDefaults(file).applied(), layout).values().entrySet().stream()
+                .filter(option -> !without.values().entrySet().contains(option))
+                .allMatch(found.values().entrySet()::contains);
+    }
+
+    private static NodeSettings settings(ClusterSpec spec, NodeLayout layout) {
+        return new NodeLayout(spec, layout.member(), layout.host(), layout.state(), true).node().settings();
+    }
+}
