@@ -7,7 +7,6 @@ import dev.quorate.Program;
 import dev.quorate.adapter.etcd.Advisories;
 import dev.quorate.console.line.Usage;
 import dev.quorate.kernel.command.CommandSpec;
-import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.NodeSpec;

@@ -1,16 +1,16 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.base.job.Tolerated;
-import dev.quorate.model.spec.SafeDefaults;
-import java.util.Optional;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.model.nodeconfig.NodeSettings;
-import dev.quorate.cluster.node.NodeLayout;
-import java.util.List;
-import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.model.spec.ClusterSpec;
-import java.util.ArrayList;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.AppliedJournal;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.SafeDefaults;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Tells from the members' files whether a cluster without a record has the safe defaults, so that no plan adds or removes them. */
 final class FoundDefaults {
@@ -21,7 +21,9 @@ final class FoundDefaults {
     static void learn(KnownCluster cluster, List<NodeLayout> reached) throws InterruptedException {
         List<Boolean> answers = new ArrayList<>();
         for (NodeLayout layout : reached) {
-            written(layout).ifPresent(found -> answers.add(hasAll(found, cluster.document().spec(), layout)));
+            written(layout)
+                    .ifPresent(found ->
+                            answers.add(hasAll(found, cluster.document().spec(), layout)));
         }
         if (!answers.isEmpty()) {
             new AppliedJournal(cluster.clusterDirectory()).setSafeDefaults(answers.contains(true));
@@ -50,6 +52,8 @@ final class FoundDefaults {
     }
 
     private static NodeSettings settings(ClusterSpec spec, NodeLayout layout) {
-        return new NodeLayout(spec, layout.member(), layout.host(), layout.state(), true).node().settings();
+        return new NodeLayout(spec, layout.member(), layout.host(), layout.state(), true)
+                .node()
+                .settings();
     }
 }

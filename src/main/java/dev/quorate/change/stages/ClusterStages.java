@@ -334,7 +334,7 @@ public final class ClusterStages {
 
     /** Belongs after the cluster has formed. */
     public Stage preventEmptyStart() {
-        return Stage.parallel(cluster.current(), layout -> new BestEffort(new PreventEmptyStart(layout)));
+        return Stage.parallel(cluster.current(), layout -> new PreventEmptyStart(layout));
     }
 
     public Stage recordCluster() {
@@ -366,7 +366,7 @@ public final class ClusterStages {
             serving.add(member);
             joining.add(Stage.of(cluster.awaitHealthy(List.copyOf(serving))));
             joining.add(Stage.of(new RecordCluster(cluster, List.copyOf(joined), List.of())));
-            joining.add(Stage.of(new BestEffort(new PreventEmptyStart(member))));
+            joining.add(Stage.of(new PreventEmptyStart(member, PreventEmptyStart.Purpose.REPAIR)));
             joining.add(Stage.of(cluster.remember(names(joined))));
             joining.add(after.apply(List.copyOf(joined)));
             joining.forEach(stage -> stages.add(stage.inBranch("newcomers")));

@@ -1,36 +1,36 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.cluster.node.UnitCredentials;
-import dev.quorate.base.job.Tolerated;
-import java.util.stream.Stream;
-import dev.quorate.model.pki.StoreRevocations;
-import dev.quorate.kernel.plan.StepState;
-import dev.quorate.kernel.plan.StepLabel;
-import dev.quorate.kernel.plan.Step;
-import dev.quorate.kernel.plan.Stage;
-import dev.quorate.model.nodeconfig.Setting;
-import java.util.Set;
-import dev.quorate.adapter.x509.RevocationList;
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.PresentFile;
-import dev.quorate.model.pki.PkiStore;
-import java.nio.file.Path;
-import java.util.Optional;
+import dev.quorate.adapter.x509.CertificateProfile;
+import dev.quorate.adapter.x509.CertificateRequest;
+import dev.quorate.adapter.x509.RevocationList;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.node.NodeLayout;
-import java.util.List;
-import dev.quorate.adapter.remote.HostFiles;
-import java.util.HashSet;
-import dev.quorate.adapter.remote.FileAccess;
-import dev.quorate.adapter.etcd.EtcdVersion;
-import java.util.stream.Collectors;
-import dev.quorate.model.spec.ClusterCertificates;
-import dev.quorate.model.spec.ClusterAuthority;
-import dev.quorate.kernel.plan.Change;
+import dev.quorate.cluster.node.UnitCredentials;
 import dev.quorate.cluster.start.CertificatesInUse;
-import dev.quorate.adapter.x509.CertificateRequest;
-import dev.quorate.adapter.x509.CertificateProfile;
+import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.pki.StoreRevocations;
+import dev.quorate.model.spec.ClusterAuthority;
+import dev.quorate.model.spec.ClusterCertificates;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Gives a host the revocation list that its member is configured with. etcd starts without the file, but then refuses every
@@ -40,7 +40,8 @@ import java.util.ArrayList;
  * @param store of the CA that the port trusts
  * @param recovering whether hosts that cannot be read may be gone for good
  */
-record CopyRevocationList(NodeLayout member, Setting option, List<NodeLayout> others, PkiStore store, boolean recovering)
+record CopyRevocationList(
+        NodeLayout member, Setting option, List<NodeLayout> others, PkiStore store, boolean recovering)
         implements Step {
 
     private static final EtcdVersion READS_ONLY_DER = new EtcdVersion(3, 6, 0);
@@ -78,7 +79,10 @@ record CopyRevocationList(NodeLayout member, Setting option, List<NodeLayout> ot
 
     @Override
     public StepState inspect() throws InterruptedException {
-        if (member.runtime().isolation().filesOnHost(member.node(), List.of(path())).isEmpty()) {
+        if (member.runtime()
+                .isolation()
+                .filesOnHost(member.node(), List.of(path()))
+                .isEmpty()) {
             return StepState.done();
         }
         Optional<byte[]> own = member.host().files().present(path()).map(PresentFile::content);
@@ -90,7 +94,8 @@ record CopyRevocationList(NodeLayout member, Setting option, List<NodeLayout> ot
                     "copy the revocation list of a member to " + path() + " on this host");
         }
         Set<String> wanted = serials(entriesOf(wanted(hosts)));
-        if (own.filter(list -> works(list) && serials(entriesOf(list)).containsAll(wanted)).isPresent()) {
+        if (own.filter(list -> works(list) && serials(entriesOf(list)).containsAll(wanted))
+                .isPresent()) {
             return StepState.done();
         }
         Set<String> onlyHere = new HashSet<>(wanted);
@@ -120,11 +125,13 @@ record CopyRevocationList(NodeLayout member, Setting option, List<NodeLayout> ot
     /** Earlier releases could record a revocation on this machine alone, even that of a certificate in use. */
     private Optional<StepState> lockout(Set<String> serials) throws InterruptedException {
         List<String> clients = member.spec().certificates().clients();
-        for (CertificateRequest request : new ClusterCertificates(member.spec()).plan().requests()) {
+        for (CertificateRequest request :
+                new ClusterCertificates(member.spec()).plan().requests()) {
             boolean needed = request.profile() != CertificateProfile.CLIENT || clients.indexOf(request.name()) == 0;
             if (needed
                     && store.find(request.name())
-                            .filter(issued -> serials.contains(issued.certificate().serialText()))
+                            .filter(issued ->
+                                    serials.contains(issued.certificate().serialText()))
                             .isPresent()
                     && store.missing(List.of(request)).isEmpty()) {
                 return Optional.of(inUse(request.name(), request.name()));
@@ -158,7 +165,8 @@ record CopyRevocationList(NodeLayout member, Setting option, List<NodeLayout> ot
     private OnHosts onHosts() throws InterruptedException {
         var found = new OnHosts(new ArrayList<>(), new ArrayList<>());
         for (NodeLayout layout : everybody()) {
-            Optional<Path> former = layout.former().flatMap(node -> node.settings().path(option));
+            Optional<Path> former =
+                    layout.former().flatMap(node -> node.settings().path(option));
             List<Path> paths = Stream.concat(layout.node().settings().path(option).stream(), former.stream())
                     .filter(path -> path.isAbsolute() && !UnitCredentials.include(path))
                     .distinct()

@@ -40,7 +40,7 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
 
     /** What is made on this machine for the hosts. */
     public List<Stage> here() {
- cluster.cluster().requireVersionIfNew();
+        cluster.cluster().requireVersionIfNew();
         return List.of(stages.issueCertificates(), stages.fetchEtcd());
     }
 

@@ -1,10 +1,10 @@
 package dev.quorate.cluster.home;
 
-import dev.quorate.cluster.state.StateFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.job.Tolerated;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.ClusterFile;
@@ -38,7 +38,8 @@ public record AppliedJournal(ClusterDirectory directory) {
         memberFiles().stream()
                 .filter(name -> NodeSpec.isValidName(name) && !name.endsWith(BACKUP))
                 .forEach(name -> valid(directory.moves().resolve(name)).ifPresent(file -> switched.put(name, file)));
-        var settings = new AppliedSettings(complete(), switched, Optional.empty(), TlsSwitchRecord.of(directory), hasSafeDefaults());
+        var settings = new AppliedSettings(
+                complete(), switched, Optional.empty(), TlsSwitchRecord.of(directory), hasSafeDefaults());
         return valid(directory.target()).map(settings::towards).orElse(settings);
     }
 

@@ -1,7 +1,7 @@
 package dev.quorate.cluster.home;
 
-import dev.quorate.model.spec.SafeDefaults;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.SafeDefaults;
 import dev.quorate.model.spec.TlsSwitch;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.FileEdits;
@@ -26,7 +26,8 @@ public record AppliedSettings(
         Optional<ClusterDocument> complete,
         Map<String, ClusterDocument> switched,
         Optional<ClusterDocument> target,
-        Optional<TlsSwitch> tlsSwitch, boolean safeDefaults) {
+        Optional<TlsSwitch> tlsSwitch,
+        boolean safeDefaults) {
 
     public AppliedSettings {
         switched = Collections.unmodifiableMap(new TreeMap<>(switched));
@@ -88,7 +89,8 @@ public record AppliedSettings(
 
     /** After a change has begun to apply {@code file}. */
     public AppliedSettings towards(ClusterDocument file) {
-        return new AppliedSettings(complete, switched, Optional.of(file).filter(this::differs), tlsSwitch, safeDefaults);
+        return new AppliedSettings(
+                complete, switched, Optional.of(file).filter(this::differs), tlsSwitch, safeDefaults);
     }
 
     /** After {@code member} has been given {@code file}. */

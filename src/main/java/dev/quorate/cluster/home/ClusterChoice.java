@@ -101,7 +101,9 @@ public final class ClusterChoice {
 
     public KnownCluster draft(Values values, Optional<String> name) {
         Path file = file(values, name);
-        return UnattendedRepair.isRunning() ? cluster(file) : KnownCluster.of(ClusterFile.read(file), stateDirectory).toCreate();
+        return UnattendedRepair.isRunning()
+                ? cluster(file)
+                : KnownCluster.of(ClusterFile.read(file), stateDirectory).toCreate();
     }
 
     /** The cluster in use, whatever the line names. */

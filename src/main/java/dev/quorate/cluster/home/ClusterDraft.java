@@ -234,7 +234,8 @@ public record ClusterDraft(KnownCluster cluster) {
     /** For a restore: all edits. An unfinished recovery keeps its version and options, with which members may already run. */
     public KnownCluster takeForRestore() {
         boolean unfinished = Files.exists(cluster.clusterDirectory().recovery());
-        return take(path -> !unfinished || !(path.isIn("etcd") || path.isTuning())).toCreate();
+        return take(path -> !unfinished || !(path.isIn("etcd") || path.isTuning()))
+                .toCreate();
     }
 
     /** For a command that names {@code member}, which only the draft may have. */

@@ -1,17 +1,16 @@
 package dev.quorate.cluster.home;
 
-import dev.quorate.cluster.node.OwnerTask;
-import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.adapter.etcd.Advisories;
-import dev.quorate.model.spec.file.FileSettings;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.MemberMove;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
@@ -133,7 +132,9 @@ public record KnownCluster(
      * the command begins again.
      */
     public KnownCluster toCreate() {
-        if (!isNew() || Files.exists(clusterDirectory.adopted()) || !MemberOwner.of(spec).allows(OwnerTask.CREATE)) {
+        if (!isNew()
+                || Files.exists(clusterDirectory.adopted())
+                || !MemberOwner.of(spec).allows(OwnerTask.CREATE)) {
             return this;
         }
         AppliedSettings safe = applied.withSafeDefaults();
@@ -158,18 +159,24 @@ public record KnownCluster(
 
     /** The same cluster in another phase of a switch to TLS. */
     public KnownCluster during(TlsSwitch change) {
-        return new KnownCluster(document, applied.meaning(document, Optional.of(change)), clusterDirectory, applied, bases);
+        return new KnownCluster(
+                document, applied.meaning(document, Optional.of(change)), clusterDirectory, applied, bases);
     }
 
     /** The same cluster, whose hosts show the phase of {@code change} instead of the recorded one. */
     public KnownCluster foundIn(TlsSwitch change) {
         return new KnownCluster(
-                document, applied.meaning(document, Optional.of(change)), clusterDirectory, applied.during(change), bases);
+                document,
+                applied.meaning(document, Optional.of(change)),
+                clusterDirectory,
+                applied.during(change),
+                bases);
     }
 
     /** The same cluster after a switch to TLS. */
     public KnownCluster switched() {
-        return new KnownCluster(document, applied.meaning(document, Optional.empty()), clusterDirectory, applied, bases);
+        return new KnownCluster(
+                document, applied.meaning(document, Optional.empty()), clusterDirectory, applied, bases);
     }
 
     /**

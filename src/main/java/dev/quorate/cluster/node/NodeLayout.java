@@ -1,7 +1,5 @@
 package dev.quorate.cluster.node;
 
-import java.util.TreeMap;
-import dev.quorate.model.spec.TlsMode;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileAccess.Owner;
 import dev.quorate.adapter.remote.Host;
@@ -27,6 +25,7 @@ import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.MemberVariables;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.ProfileSpec;
+import dev.quorate.model.spec.TlsMode;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -37,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -359,7 +359,9 @@ public record NodeLayout(
         Map<Setting, Path> lists = new TreeMap<>();
         NodeSettings settings = settings();
         for (Setting option : List.of(Setting.CLIENT_CRL_FILE, Setting.PEER_CRL_FILE)) {
-            TlsMode mode = option.equals(Setting.PEER_CRL_FILE) ? spec.tls().peers() : spec.tls().clients();
+            TlsMode mode = option.equals(Setting.PEER_CRL_FILE)
+                    ? spec.tls().peers()
+                    : spec.tls().clients();
             Optional<Path> file = mode == TlsMode.MUTUAL ? settings.path(option) : Optional.empty();
             file.filter(path -> path.isAbsolute() && !UnitCredentials.include(path) && !lists.containsValue(path))
                     .ifPresent(path -> lists.put(option, path));

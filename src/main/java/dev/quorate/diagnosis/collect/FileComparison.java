@@ -1,9 +1,5 @@
 package dev.quorate.diagnosis.collect;
 
-import dev.quorate.model.nodeconfig.Setting;
-import dev.quorate.model.spec.SafeDefaults;
-import dev.quorate.cluster.node.OwnerTask;
-import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.change.membership.CheckRepairable;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
@@ -16,6 +12,8 @@ import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.SettingsEdits;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -23,8 +21,10 @@ import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.SafeDefaults;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +50,8 @@ record FileComparison(Set<String> members, boolean onlySecrets) implements Clust
         }
         if (!onlySecrets) {
             List<HostFact> lacking = lackingDefaults(cluster.spec());
-            members.forEach(member -> facts.computeIfAbsent(member, _ -> new ArrayList<>()).addAll(lacking));
+            members.forEach(member ->
+                    facts.computeIfAbsent(member, _ -> new ArrayList<>()).addAll(lacking));
         }
         return facts;
     }

@@ -1,6 +1,5 @@
 package dev.quorate.diagnosis.reading;
 
-import java.util.Comparator;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.cluster.node.MemberOwner;
@@ -12,6 +11,7 @@ import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.TlsMode;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,7 +45,7 @@ public record PeerTrust(Accepts accepts, AllowedPeers allowed, List<String> shar
         Optional<CertificateChain> own = new CertificatesInUse(layout).chain(Setting.PEER_CERT_FILE);
         List<String> shared = spec.certificates().names().loopback().stream()
                 .filter(name -> own.isPresent() && own.get().leaf().covers(name))
- .sorted(Comparator.comparing(HostRules::isAddress))
+                .sorted(Comparator.comparing(HostRules::isAddress))
                 .toList();
         return Optional.of(
                 new PeerTrust(accepts(layout), AllowedPeers.of(layout.node().settings()), shared, editing(spec)));

@@ -42,7 +42,9 @@ record SettingEdit(MemberTexts texts, Setting setting, EtcdVersion version) {
                 files(),
                 file -> Stream.of(
                                 new YamlLines(texts.text(file)).removed(setting),
- setting.otherKey().map(new YamlLines(texts.text(file))::removed).orElse(List.of()),
+                                setting.otherKey()
+                                        .map(new YamlLines(texts.text(file))::removed)
+                                        .orElse(List.of()),
                                 new FlagText(texts.text(file)).removed(setting),
                                 List.of(texts.variables(file).removed(setting.variable())))
                         .flatMap(List::stream));
@@ -78,14 +80,16 @@ record SettingEdit(MemberTexts texts, Setting setting, EtcdVersion version) {
                         files,
                         file -> Stream.concat(
                                 new FlagText(texts.text(file)).changed(setting, value).stream(),
-                                Stream.concat(Stream.of(setting), setting.otherKey().stream()).flatMap(key -> new YamlLines(texts.text(file)).changed(key, value).stream()))));
+                                Stream.concat(Stream.of(setting), setting.otherKey().stream())
+                                        .flatMap(
+                                                key -> new YamlLines(texts.text(file)).changed(key, value).stream()))));
     }
 
     private Stream<MemberTexts> additions(List<Path> files, String value) {
         ConfigurationForm form = texts.settings(Optional.empty()).form();
         if (form == ConfigurationForm.YAML_FILE) {
             Setting key = setting.keyIn(version, value).orElse(setting);
-return each(files, file -> new YamlLines(texts.text(file)).added(key, value).stream());
+            return each(files, file -> new YamlLines(texts.text(file)).added(key, value).stream());
         }
         boolean hasVariables = files().stream()
                 .anyMatch(file -> texts.text(file).isEmpty()

@@ -57,7 +57,8 @@ public final class Translation {
     }
 
     private Optional<Failure> put(OptionName name, String written, String value) {
-        if (form == ConfigurationForm.YAML_FILE && name.setting().keyIn(version, value).isEmpty()) {
+        if (form == ConfigurationForm.YAML_FILE
+                && name.setting().keyIn(version, value).isEmpty()) {
             return failure(
                     "etcd " + version + " cannot read " + written + " from a configuration file",
                     "remove the option, or change the form of the configuration to environment or flags");

@@ -17,7 +17,7 @@ final class YamlConfiguration {
         Map<String, StringBuilder> sections = new LinkedHashMap<>();
         sections.put("", new StringBuilder());
         settings.values().forEach((option, value) -> {
- Setting setting = option.keyIn(version, value).orElseThrow();
+            Setting setting = option.keyIn(version, value).orElseThrow();
             sections.computeIfAbsent(setting.section(), name -> new StringBuilder(name + ":\n"))
                     .append(setting.section().isEmpty() ? "" : "  ")
                     .append(setting.yamlKey() + ": " + value(setting, value) + "\n");

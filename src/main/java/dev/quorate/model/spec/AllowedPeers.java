@@ -1,13 +1,13 @@
 package dev.quorate.model.spec;
 
-import dev.quorate.adapter.x509.CertificateProfile;
-import java.util.Comparator;
 import dev.quorate.adapter.x509.AlternativeName;
 import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,7 +39,8 @@ public record AllowedPeers(List<String> commonNames, List<String> hostNames) {
      */
     static Optional<String> nameOfMembers(ClusterSpec spec) {
         var certificates = new ClusterCertificates(spec);
-        List<CertificateRequest> peers = spec.members().stream().map(certificates::peerRequest).toList();
+        List<CertificateRequest> peers =
+                spec.members().stream().map(certificates::peerRequest).toList();
         List<CertificateRequest> clients = certificates.plan().requests().stream()
                 .filter(request -> request.profile() == CertificateProfile.CLIENT)
                 .toList();
@@ -48,7 +49,8 @@ public record AllowedPeers(List<String> commonNames, List<String> hostNames) {
                 .sorted(Comparator.comparing(HostRules::isAddress))
                 .filter(name -> {
                     var rule = new AllowedPeers(List.of(), List.of(name));
-                    return peers.stream().allMatch(rule::admits) && clients.stream().noneMatch(rule::admits);
+                    return peers.stream().allMatch(rule::admits)
+                            && clients.stream().noneMatch(rule::admits);
                 })
                 .findFirst();
     }

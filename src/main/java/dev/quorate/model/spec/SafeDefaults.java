@@ -68,7 +68,8 @@ public record SafeDefaults(ClusterSpec spec) {
         NodeSettings named = new NodeSettings(wanted)
                 .namedFor(spec.etcd().version(), spec.configuration().form().rendered());
         return named.values().entrySet().stream()
-                .map(option -> " --option %s=%s%s".formatted(option.getKey(), gatesIn(option.getKey()), option.getValue()))
+                .map(option ->
+                        " --option %s=%s%s".formatted(option.getKey(), gatesIn(option.getKey()), option.getValue()))
                 .collect(Collectors.joining("", "cluster up", ""));
     }
 
@@ -113,6 +114,4 @@ public record SafeDefaults(ClusterSpec spec) {
         }
         return adds;
     }
-
-
 }

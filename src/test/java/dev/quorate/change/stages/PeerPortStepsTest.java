@@ -64,7 +64,8 @@ class PeerPortStepsTest {
     void aMissingListComesFromAnotherMemberRatherThanFromThisMachine() throws Exception {
         List<NodeLayout> members =
                 CertifiedMembers.of(pki, "configuration: {form: flags, options: {peer-crl-file: %s}}".formatted(LIST));
-        var step = new CopyRevocationList(members.getFirst(), Setting.PEER_CRL_FILE, List.of(members.getLast()), pki, false);
+        var step = new CopyRevocationList(
+                members.getFirst(), Setting.PEER_CRL_FILE, List.of(members.getLast()), pki, false);
         assertThat(step.inspect()).isInstanceOf(StepState.Blocked.class);
         Files.writeString(pki.directory().resolve(StoreRevocations.LIST), "older");
         assertThat(step.inspect()).isInstanceOf(StepState.Needed.class);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.cluster.log.LogReason;
 import dev.quorate.model.nodeconfig.Recommendations.Recommendation;
-import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.testing.TestPorts;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;

@@ -11,7 +11,6 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.FindingsView;
-import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
 import java.io.IOException;

@@ -98,7 +98,9 @@ public record Sandbox(StateDirectory stateDirectory, ClusterHosts hosts, NewSand
         }
         ClusterSpec spec = present.get().spec();
         request.requireMatch(spec, clusterDirectory().file());
-        return present.get().isNew() && !hasBegun(spec) ? known(design.withFreePorts(present.get().document().spec())).toCreate() : present.get();
+        return present.get().isNew() && !hasBegun(spec)
+                ? known(design.withFreePorts(present.get().document().spec())).toCreate()
+                : present.get();
     }
 
     /**

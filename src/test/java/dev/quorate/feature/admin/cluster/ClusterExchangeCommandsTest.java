@@ -12,7 +12,6 @@ import dev.quorate.model.pki.ClientBundle;
 import dev.quorate.model.pki.Exports;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreImports;
-import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterFile;
@@ -344,8 +343,7 @@ class ClusterExchangeCommandsTest {
         console.run("cluster", "import", "again", inventory.toString());
 
         ClusterSpec prod = ClusterFile.load(console.file("prod"));
-        assertThat(ClusterFile.load(console.file("again")))
-                .isEqualTo(prod.named("again"));
+        assertThat(ClusterFile.load(console.file("again"))).isEqualTo(prod.named("again"));
     }
 
     private static List<String> bash(String script) throws IOException {
