@@ -2,7 +2,6 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.OnDemandHost;
-import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.data.OpenFiles;
 import dev.quorate.cluster.definition.StartGuard;
@@ -117,8 +116,7 @@ public final class PreventEmptyStart extends InformedStep<StartGuard.Presence> {
             new StartGuard(node).set(found);
         } catch (OperatorException e) {
             throw e.describedAs(e.failure()
-                    .withHint(Hint.fix("fix that error on the host, so that the member cannot start without its data")
-                            .thenRepeat()));
+                    .withHint("fix that error on the host, so that the member cannot start without its data"));
         }
     }
 }

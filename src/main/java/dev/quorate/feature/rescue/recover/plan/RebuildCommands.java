@@ -26,8 +26,9 @@ public record RebuildCommands(MemberChanges changes) implements CommandGroup {
     private static final String NAME = "recover member";
     private static final Argument<String> MEMBER = Argument.required(
             "member", ValueTypes.TEXT.named("member").completing(CompletionKind.HOST), "the member to rebuild");
-    private static final Flag<Boolean> DISCARD =
-            Flag.bool(OwnWrites.FLAG, "rebuilds the member even if it has a higher revision than the majority");
+    private static final Flag<Boolean> DISCARD = Flag.bool(
+            OwnWrites.FLAG,
+            "rebuilds the member even if it has a higher revision than the majority, or its data cannot be read");
 
     @Override
     public List<CommandSpec> commands() {
@@ -35,7 +36,7 @@ public record RebuildCommands(MemberChanges changes) implements CommandGroup {
                 .group("Recovery")
                 .longRunning()
                 .details("""
-    Use this command for a member whose data is damaged, differs from the others, or belongs to another cluster. It checks that the other members have a quorum and the same data, stops the member, disarms the CORRUPT alarm, and then works like member replace. It refuses a member that is ahead of the majority, unless you add --discard-writes.The old data is moved aside, not deleted.
+    Use this command for a member whose data is damaged, differs from the others, or belongs to another cluster. It checks that the other members have a quorum and the same data, stops the member, disarms the CORRUPT alarm, and then works like member replace. It refuses a member that is ahead of the majority, unless you add --discard-writes. The old data is moved aside, not deleted.
     If the command is interrupted, run it again.
       recover member etcd2""")
                 .effect(Effect.DESTROYS)
