@@ -1,5 +1,6 @@
 package dev.quorate.session;
 
+import dev.quorate.session.passphrase.SecretFile;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
@@ -98,7 +99,7 @@ final class Passwords {
     private Optional<String> password(Session session, Login login) {
         return switch (login.password()) {
             case Login.Given given -> Optional.of(given.password());
-            case Login.InFile inFile -> Optional.of(firstLine(inFile.file()));
+            case Login.InFile inFile -> Optional.of(new String(SecretFile.firstLine("password", inFile.file())));
             case Login.Asked() ->
                 Optional.ofNullable(typed.get(account(session))).map(Typed::password);
         };
@@ -113,19 +114,5 @@ final class Passwords {
         return session.etcd().withCredentials(new Credentials(user, password));
     }
 
-    private static String firstLine(Path file) {
-        try {
-            var text = new ByteArrayInputStream(SmallFile.read(file));
-            String line =
-                    new BufferedReader(new InputStreamReader(text, StandardCharsets.UTF_8.newDecoder())).readLine();
-            return line == null ? "" : line;
-        } catch (CharacterCodingException e) {
-            throw OperatorException.of(
-                    ExitCode.IO,
-                    "the password file " + file + " is not UTF-8 text",
-                    "save it as UTF-8, without a byte order mark");
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot read the password file " + file + ": " + e.getMessage());
-        }
-    }
+    
 }

@@ -1,5 +1,9 @@
 package dev.quorate.adapter.x509;
 
+import dev.quorate.base.failure.OperatorException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
@@ -9,10 +13,31 @@ import java.util.Arrays;
 public final class Passphrase implements AutoCloseable {
 
     private final char[] characters;
+private final char[] earlier;
+private final @Nullable OperatorException unreadable;
 
-    private Passphrase(char[] characters) {
-        this.characters = characters;
-    }
+private Passphrase(char[] characters) {
+this(characters, new char[0], null);
+}
+
+private Passphrase(char[] characters, char[] earlier, @Nullable OperatorException unreadable) {
+this.characters = characters;
+this.earlier = earlier;
+this.unreadable = unreadable;
+}
+
+/** A passphrase that also opens keys which were encrypted with {@code earlier}. If {@code read} fails, it opens only those. */
+public static Passphrase orEarlier(Supplier<char[]> read, char[] earlier) {
+try {
+return new Passphrase(read.get(), earlier, null);
+} catch (OperatorException e) {
+return new Passphrase(new char[0], earlier, e);
+}
+}
+
+Optional<Passphrase> earlier() {
+return earlier.length == 0 || Arrays.equals(earlier, characters) ? Optional.empty() : Optional.of(of(earlier));
+}
 
     /** Copies {@code characters}; the caller may overwrite them. */
     public static Passphrase of(char[] characters) {
@@ -20,16 +45,19 @@ public final class Passphrase implements AutoCloseable {
     }
 
     public boolean isEmpty() {
-        return characters.length == 0;
+        return characters().length == 0;
     }
 
     /** The characters themselves, not a copy. */
     public char[] characters() {
-        return characters;
-    }
+if (unreadable != null) {
+throw unreadable;
+}
+return characters;
+}
 
     boolean isAscii() {
-        return CharBuffer.wrap(characters).chars().allMatch(character -> character <= 0x7f);
+        return CharBuffer.wrap(characters()).chars().allMatch(character -> character <= 0x7f);
     }
 
     /**
@@ -47,12 +75,13 @@ public final class Passphrase implements AutoCloseable {
     }
 
     public Passphrase copy() {
-        return of(characters);
+        return new Passphrase(characters.clone(), earlier.clone(), unreadable);
     }
 
     @Override
     public void close() {
         Arrays.fill(characters, '\0');
+Arrays.fill(earlier, '\0');
     }
 
     @Override

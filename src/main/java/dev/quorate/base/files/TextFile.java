@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Decodes text files in the forms in which editors, Windows and spreadsheets save them. Values and secrets are not read with
+ * Decodes text files in the forms in which editors, Windows and spreadsheets save them. Values are not read with
  * it, because each of their bytes counts.
  */
 public final class TextFile {
@@ -55,10 +55,10 @@ public final class TextFile {
                 : new String(bytes, charset).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Whether {@code bytes} begin with ASCII text in which the byte at {@code high} of each pair is zero. */
+    /** Whether {@code bytes} begin with Latin text in which the byte at {@code high} of each pair is zero. */
     private static boolean isUtf16(byte[] bytes, int high) {
         for (int pair = 0; pair + 1 < Math.min(SAMPLE, bytes.length); pair += 2) {
-            if (bytes[pair + high] != 0 || bytes[pair + 1 - high] < '\t') {
+            if (bytes[pair + high] != 0 || Byte.toUnsignedInt(bytes[pair + 1 - high]) < '\t') {
                 return false;
             }
         }

@@ -24,16 +24,19 @@ record SecretFlags(String what, Flag<Optional<Path>> file, Flag<Optional<String>
     /** A secret and where it was read from. */
     record Given(char[] secret, String origin) {}
 
-    /** Empty if neither flag is given. */
-    Optional<Given> of(Values values, Map<String, String> environment) {
+    Optional<Path> file(Values values) {
         if (values.get(file).isPresent() && values.get(variable).isPresent()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--%s and --%s cannot be used together".formatted(file.name(), variable.name()),
                     "specify only the flag that provides the " + what);
         }
-        return values.get(file)
-                .map(path -> new Given(SecretFile.firstLine(what, path), path.toString()))
+        return values.get(file);
+}
+
+/** Empty if neither flag is given. */
+Optional<Given> of(Values values, Map<String, String> environment) {
+return file(values).map(path -> new Given(SecretFile.firstLine(what, path), path.toString()))
                 .or(() -> values.get(variable)
                         .map(name -> new Given(valueOf(name, environment), "the variable " + name)));
     }

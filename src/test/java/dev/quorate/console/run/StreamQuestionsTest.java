@@ -1,5 +1,8 @@
 package dev.quorate.console.run;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.charset.Charset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,8 +34,18 @@ class StreamQuestionsTest {
                 .hasMessage("the answer on standard input is not valid UTF-8");
     }
 
-    @Test
-    void takesALineForEachAnswer() {
+    @ParameterizedTest
+@CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false", "UTF-16BE, false"})
+void secretsAreTheSameInEachEncoding(Charset charset, boolean marked) {
+byte[] bytes = ((marked ? "\ufeff" : "") + "password\u4e0a\r\nsecond\r\n").getBytes(charset);
+StreamQuestions questions = new StreamQuestions(new ByteArrayInputStream(bytes), false);
+
+assertThat(new String(questions.readSecret(""))).isEqualTo("password\u4e0a");
+assertThat(new String(questions.readSecret(""))).isEqualTo("second");
+}
+
+@Test
+void takesALineForEachAnswer() {
         StreamQuestions questions =
                 new StreamQuestions(new ByteArrayInputStream("one\r\ntwo".getBytes(StandardCharsets.US_ASCII)), false);
 
