@@ -1,5 +1,8 @@
 package dev.quorate;
 
+import dev.quorate.session.StateDirectory;
+import dev.quorate.session.ContextStore;
+import dev.quorate.testing.DefaultAfterScript;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
@@ -242,7 +245,9 @@ public final class Program {
         List<String> arguments = new ArrayList<>(leadingOptions);
         arguments.addAll(List.of(words));
         arguments.addAll(trailingOptions);
-        int status = run(new ProgramStart(List.copyOf(arguments), environment, streams, false));
+        Optional<DefaultAfterScript> after = arguments.contains("-c") || arguments.contains("run") ? Optional.of(new DefaultAfterScript(new ContextStore(StateDirectory.of(environment)))) : Optional.empty();
+int status = run(new ProgramStart(List.copyOf(arguments), environment, streams, false));
+after.ifPresent(script -> script.select(String.join("\n", List.copyOf(error))));
         return new Result(status, out.toString(StandardCharsets.UTF_8), error);
     }
 

@@ -127,15 +127,27 @@ public record ContextStore(StateDirectory stateDirectory) {
         return Files.isReadable(file) ? lines(file) : List.of();
     }
 
-    /** Makes later lines from a shell and later consoles start without a context. */
-    public void forgetCurrent() {
-        try {
-            Files.deleteIfExists(stateDirectory.currentContext());
-        } catch (IOException e) {
-            throw OperatorException.of(
-                    ExitCode.IO, "cannot delete " + stateDirectory.currentContext() + ": " + e.getMessage());
-        }
-    }
+    /** Makes later lines from a shell and later consoles start without a context, except in a script. */
+public void forgetCurrent() {
+setDefault(Optional.empty());
+}
+
+/** The only writer of the default. A script has its own session, and must not redirect the commands that people type later. */
+private void setDefault(Optional<String> name) {
+if (Sessions.isScriptRunning()) {
+return;
+}
+Path file = stateDirectory.currentContext();
+if (name.isPresent()) {
+write(file, name.get() + "\n");
+return;
+}
+try {
+Files.deleteIfExists(file);
+} catch (IOException e) {
+throw OperatorException.of(ExitCode.IO, "cannot delete " + file + ": " + e.getMessage());
+}
+}
 
     /** The context used last, unless it was deleted. */
     public Optional<Context> current() {
@@ -157,10 +169,10 @@ public record ContextStore(StateDirectory stateDirectory) {
         return other;
     }
 
-    /** Makes new consoles and lines from a shell start with the context {@code name}. */
-    public void use(String name) {
-        write(stateDirectory.currentContext(), get(name).name() + "\n");
-    }
+    /** Makes new consoles and lines from a shell start with the context {@code name}, except in a script. */
+public void use(String name) {
+setDefault(Optional.of(get(name).name()));
+}
 
     private String remembered() {
         Path file = stateDirectory.currentContext();

@@ -1,5 +1,6 @@
 package dev.quorate.session;
 
+import java.util.stream.Stream;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointList;
 import dev.quorate.base.concurrent.Lazy;
@@ -55,7 +56,7 @@ public final class SessionResolver {
         SettingLayers start =
                 SettingLayers.NONE.on(baseAtStart(true)).confining(name -> name.owner() == SettingName.Owner.ENDPOINTS);
         if (flags.has(SettingName.CONTEXT)) {
-            start = start.on(named(flags));
+            start = start.on(named(flags, false));
         } else if (flags.has(SettingName.ENDPOINTS)) {
             start = start.on(Optional.of(new Base("", flags.only(Part.CONNECTION), true)));
             return session(start.withSet(flags.except(Part.CONNECTION)));
@@ -71,7 +72,7 @@ public final class SessionResolver {
         flags.checked(name -> "--" + name.word());
         SettingLayers layers = standing.layers();
         if (flags.has(SettingName.CONTEXT)) {
-            layers = switched(layers, layers.on(named(flags)));
+            layers = switched(layers, layers.on(named(flags, true)));
         } else if (flags.has(SettingName.ENDPOINTS)) {
             layers = layers.withBase(layers.base().filter(Base::chosen));
         }
@@ -136,7 +137,25 @@ public final class SessionResolver {
         return session(switched(standing, Optional.of(Base.of(context, true))));
     }
 
-    /** {@code session} with the user and password that {@code earlier} had, if both have the same endpoints. */
+    /**
+     * {@code session} with the context {@code name}, or with none if there is no such context, in place of a cluster that is only the
+     * default. A session whose cluster the operator has chosen is not changed. Flags still apply.
+     */
+public Session insteadOfDefault(Session session, String name) {
+SettingLayers layers = session.layers();
+boolean chosen = layers.base().filter(Base::chosen).isPresent()
+|| !layers.set().only(Part.CONNECTION).words().isEmpty()
+|| Stream.of(SettingName.ENDPOINTS, SettingName.DISCOVERY_SRV).flatMap(place -> given.find(place, layers).stream())
+.anyMatch(value -> value.source().kind() != SettingSource.Kind.CONTEXT);
+return chosen ? session : session(layers.withBase(contexts.find(name).map(context -> Base.of(context, true))));
+}
+
+/** The addresses of the context {@code name}; empty if there is no such context. */
+public Optional<List<String>> addressesOf(String name) {
+return contexts.find(name).map(context -> session(SettingLayers.NONE.on(Optional.of(Base.of(context, true)))).etcd().endpoints().stream().map(Endpoint::authority).toList());
+}
+
+/** {@code session} with the user and password that {@code earlier} had, if both have the same endpoints. */
     public Session withLoginOf(Session earlier, Session session) {
         return earlier.hasEndpointsOf(session) ? keepingLogin(earlier, session) : session;
     }
@@ -226,17 +245,15 @@ public final class SessionResolver {
         if (!asked.isEmpty()) {
             return Optional.of(Base.of(contexts.get(asked), true));
         }
-        if (!given.variable("ETCDCTL_ENDPOINTS").isEmpty()) {
+        if (new EnvironmentAdvice(given.environment()).namesEndpoints()) {
             return Optional.empty();
         }
         return contexts.current().map(context -> Base.of(context, console));
     }
 
-    private Optional<Base> named(SettingValues flags) {
-        return flags.find(SettingName.CONTEXT)
-                .filter(name -> !name.isEmpty())
-                .map(name -> Base.of(contexts.get(name), true));
-    }
+    private Optional<Base> named(SettingValues flags, boolean ofLine) {
+return flags.find(SettingName.CONTEXT).filter(name -> !name.isEmpty()).map(name -> new Base(name, contexts.get(name).values(), true, ofLine));
+}
 
     private Session session(SettingLayers layers) {
         return new SettingsReader(name -> find(name, layers)).session(layers);

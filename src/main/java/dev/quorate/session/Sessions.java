@@ -59,8 +59,12 @@ public final class Sessions {
     }
 
     public boolean inScript() {
-        return SCRIPT.isBound();
-    }
+return isScriptRunning();
+}
+
+static boolean isScriptRunning() {
+return SCRIPT.isBound();
+}
 
     /** Whether the command was typed at the prompt of a console, and is not part of a script or given by a shell. */
     public boolean atPrompt() {
@@ -108,7 +112,11 @@ public final class Sessions {
      * script.
      */
     public <T> T script(Callable<T> lines) throws Exception {
-        return ScopedValue.where(SCRIPT, new StandingSession(current()))
+return script(current(), lines);
+}
+
+public <T> T script(Session first, Callable<T> lines) throws Exception {
+return ScopedValue.where(SCRIPT, new StandingSession(first))
                 .where(OVERLAY, Optional.empty())
                 .call(lines::call);
     }

@@ -26,8 +26,13 @@ public record SettingLayers(SettingValues line, SettingValues set, Optional<Base
      * @param name of the saved context; empty for a connection that {@code connect} made and that was not saved
      * @param chosen whether the operator asked for it or sees it in the prompt; a context that is only remembered from
      *     earlier does not apply to a line that gives endpoints
+     * @param fromFlag whether {@code --context} of the running line or script has named it
      */
-    public record Base(String name, SettingValues values, boolean chosen) {
+    public record Base(String name, SettingValues values, boolean chosen, boolean fromFlag) {
+Base(String name, SettingValues values, boolean chosen) {
+this(name, values, chosen, false);
+}
+
         static Base of(Context context, boolean chosen) {
             return new Base(context.name(), context.values(), chosen);
         }
@@ -42,7 +47,11 @@ public record SettingLayers(SettingValues line, SettingValues set, Optional<Base
         return base.filter(Base::saved).map(Base::name);
     }
 
-    /** Whether neither a flag nor {@code set} has replaced the endpoints of the context or connection. */
+    public boolean hasContextFromFlag() {
+return base.filter(Base::fromFlag).isPresent();
+}
+
+/** Whether neither a flag nor {@code set} has replaced the endpoints of the context or connection. */
     public boolean hasEndpointsOfBase() {
         return !line.has(SettingName.ENDPOINTS) && !set.has(SettingName.ENDPOINTS);
     }

@@ -136,7 +136,8 @@ class SandboxProceduresE2E {
     }
 
     private static void prepare(ProcedureReplay replay, String commands) throws Exception {
-        assertThat(replay.run("quorate -c '" + commands + "'")).doesNotContain("Error");
+String selection = commands.startsWith("sandbox up") ? " && quorate use sandbox" : "";
+        assertThat(replay.run("quorate -c '" + commands + "'" + selection)).doesNotContain("Error");
     }
 
     private Process startBackupAgent() throws IOException {

@@ -1,5 +1,8 @@
 package dev.quorate.testing;
 
+import dev.quorate.session.StateDirectory;
+import dev.quorate.session.ContextStore;
+import java.util.Optional;
 import dev.quorate.testing.terminal.TerminalDriver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -56,9 +59,11 @@ public final class BuiltProgram {
     private Result await(ProcessBuilder builder) throws IOException, InterruptedException {
         Path output = Files.createTempFile(home, "output", "");
         Path error = Files.createTempFile(home, "error", "");
-        Process process = started(builder, output, error);
-        int status = process.waitFor();
-        return new Result(status, Files.readString(output), Files.readString(error, StandardCharsets.UTF_8));
+        Optional<DefaultAfterScript> after = builder.command().contains("-c") ? Optional.of(new DefaultAfterScript(new ContextStore(StateDirectory.of(builder.environment())))) : Optional.empty();
+int status = started(builder, output, error).waitFor();
+Result result = new Result(status, Files.readString(output), Files.readString(error, StandardCharsets.UTF_8));
+after.ifPresent(script -> script.select(result.error()));
+return result;
     }
 
     /** Starts it with nothing to read, and what it says in files. */

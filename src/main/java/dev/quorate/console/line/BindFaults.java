@@ -191,7 +191,7 @@ public final class BindFaults {
         return "usage: " + Usage.of(command);
     }
 
-    /** After {@code !ls;} a command must be written in full: {@code rm f} must not be taken for {@code del f}. */
+    /** After {@code !ls;} a command must be written in full: {@code w} must not be taken for an abbreviation. */
     static void refuseIfMeantForShell(SourceText line, CommandNode root) throws BindException {
         if (!line.afterShell()) {
             return;

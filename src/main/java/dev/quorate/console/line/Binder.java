@@ -144,7 +144,8 @@ public record Binder(CommandCatalog catalog) {
                 scan.wordsAfterDashes(),
                 pipeline(line),
                 Optional.empty());
-        checkFilters(parsed);
+        ShellOperators.refuseInWord(parsed);
+checkFilters(parsed);
         checkVariables(parsed);
         return parsed;
     }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Spellings that people know from elsewhere: from version 2 of etcdctl, from other key-value tools, and from pasted lines
- * that begin with {@code etcdctl}. They run as the current command, with a remark, unless a command has that name. If there
- * is no current command, they are refused with advice.
+ * that begin with {@code etcdctl}. They run as the current command, with a remark, unless a command has that name. If no
+ * current command does the same, they are refused with advice.
  */
 public final class LegacySpellings {
 
@@ -37,10 +37,7 @@ public final class LegacySpellings {
     private static final Spelling LIST = new Spelling(List.of("get"), "", List.of("--prefix", "--keys-only"));
 
     private static final Map<String, Spelling> TODAY = Map.ofEntries(
-            Map.entry("set", Spelling.of("put")),
-            Map.entry("mk", Spelling.of("put")),
-            Map.entry("delete", Spelling.of("del")),
-            Map.entry("rm", Spelling.of("del")),
+            
             Map.entry("ls", LIST),
             Map.entry("cluster-health", new Spelling(List.of("endpoint", "health"), null, List.of("--cluster"))),
             Map.entry("backup", Spelling.of("snapshot save")),
@@ -74,8 +71,13 @@ public final class LegacySpellings {
     private static final String SEARCH =
             "to search keys and values, run get PREFIX --search TEXT; use '' as the prefix for all keys";
 
-    private static final Map<String, String> ADVICE = Map.ofEntries(
-            Map.entry("mkdir", "etcd has no directories; create the keys directly with put"),
+    private static final String DELETE = "to delete a key, run del KEY; with two keys, del deletes the range between them";
+
+private static final Map<String, String> ADVICE = Map.ofEntries(
+            Map.entry("mk", "to create a key only if it does not exist, run txn --compare 'create(\"KEY\") = \"0\"' --then 'put KEY VALUE'; put KEY VALUE also overwrites"),
+Map.entry("rm", DELETE),
+Map.entry("delete", DELETE),
+Map.entry("mkdir", "etcd has no directories; create the keys directly with put"),
             Map.entry("rmdir", "etcd has no directories; to delete all keys with a prefix, run del PREFIX --prefix"),
             Map.entry("setdir", "etcd has no directories; create the keys directly with put"),
             Map.entry("updatedir", "etcd has no directories; to keep expiring keys alive, run lease keep-alive LEASE"),

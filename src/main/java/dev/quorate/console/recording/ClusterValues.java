@@ -9,6 +9,8 @@ public interface ClusterValues {
 
     List<Member> members();
 
+Optional<Long> clusterId();
+
     /** What {@code let NAME = revision} would set now. */
     Optional<Long> revision();
 }

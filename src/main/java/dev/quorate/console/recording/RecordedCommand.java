@@ -1,5 +1,6 @@
 package dev.quorate.console.recording;
 
+import dev.quorate.console.script.RecordedCluster;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.run.Outcome;
@@ -45,11 +46,12 @@ record RecordedCommand(SourceText line, Optional<ParsedCommand> parsed, ReplayNo
         return runsOthers() || (mayChange() && parsed.orElseThrow().command().answeredByMembers());
     }
 
-    boolean choosesCluster() {
-        return is("use")
-                || is("connect")
-                || (is("set") && line.texts().contains(SettingName.ENDPOINTS.word()))
-                || parsed.map(ParsedCommand::settings)
+    boolean switchesCluster() {
+return parsed.filter(RecordedCluster::isChosenBy).isPresent();
+}
+
+boolean choosesCluster() {
+return switchesCluster() || parsed.map(ParsedCommand::settings)
                         .filter(given -> given.has(SettingName.ENDPOINTS) || given.has(SettingName.CONTEXT))
                         .isPresent();
     }

@@ -54,7 +54,11 @@ public final class Recording {
     private volatile @Nullable PromptStatements console;
     private RecordedScript script = new RecordedScript();
     private final Set<String> variables = new HashSet<>();
-    private int secrets;
+    
+/** The clusters that the recorded commands have created. */
+private final Set<String> created = new HashSet<>();
+
+private int secrets;
     private int commands;
     private int doubtful;
 
@@ -91,7 +95,7 @@ public final class Recording {
                     "commands are already being recorded to " + file,
                     "to stop the current recording, run record stop");
         }
-        String begin = RecordedCluster.header(sessions.current(), clock.instant());
+        String begin = identified().comment(clock.instant());
         try {
             PrivateFiles.write(to, begin.getBytes(StandardCharsets.UTF_8));
         } catch (FileAlreadyExistsException e) {
@@ -107,6 +111,7 @@ public final class Recording {
         script = new RecordedScript();
         script.add(begin);
         variables.clear();
+created.clear();
         secrets = 0;
         commands = 0;
         doubtful = 0;
@@ -163,13 +168,29 @@ public final class Recording {
         for (int number = earlier + 1; leftOut.isEmpty() && number <= secrets; number++) {
             error.line("a secret was not recorded; before a replay, export SECRET_" + number);
         }
-        after.ifPresent(revision -> script.reached(revision, true));
+        if (command.switchesCluster() ? outcome.succeeded() : !name.equals(sessions.current().shownName())) {
+addSwitch(command.switchesCluster());
+}
+after.ifPresent(revision -> script.reached(revision, true));
         warnings.forEach(warning -> error.line("warning: this command may not replay: " + warning));
         save(error);
         return outcome;
     }
 
-    /** Writes the whole file, because earlier entries may have changed. Ctrl-C must not cancel that. */
+    /** Says on which cluster the next commands are recorded. One that was not {@code chosen} was created by the last command. */
+private void addSwitch(boolean chosen) {
+Optional<String> context = sessions.current().cluster();
+if (!chosen) {
+context.ifPresent(created::add);
+}
+script.add(context.filter(created::contains).map(RecordedCluster::created).orElseGet(this::identified).comment(clock.instant()));
+}
+
+private RecordedCluster identified() {
+return RecordedCluster.of(sessions.current(), cluster.clusterId());
+}
+
+/** Writes the whole file, because earlier entries may have changed. Ctrl-C must not cancel that. */
     private void save(Streams.Talk error) {
         Path to = Objects.requireNonNull(file);
         boolean interrupted = Thread.interrupted();

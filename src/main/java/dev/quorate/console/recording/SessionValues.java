@@ -1,5 +1,6 @@
 package dev.quorate.console.recording;
 
+import dev.quorate.console.script.RecordedCluster;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.concurrent.ParallelWork;
@@ -22,7 +23,12 @@ public record SessionValues(SessionFacts facts) implements ClusterValues {
         return ask(_ -> facts.revision());
     }
 
-    private <T> Optional<T> ask(ParallelWork.Work<EtcdClient, T> question) {
+    @Override
+public Optional<Long> clusterId() {
+return ask(client -> RecordedCluster.askId(() -> client)).flatMap(id -> id);
+}
+
+private <T> Optional<T> ask(ParallelWork.Work<EtcdClient, T> question) {
         try {
             Optional<EtcdClient> client = facts.connections().clientInBackground();
             return client.isPresent() ? Optional.of(question.on(client.get())) : Optional.empty();

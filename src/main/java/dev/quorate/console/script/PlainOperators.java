@@ -32,27 +32,5 @@ final class PlainOperators {
         }
     }
 
-    /** A warning for {@code put KEY a>b}, which stores {@code a}, and for {@code put KEY >b}, which has no value. */
-    static Optional<Finding> inValue(ParsedCommand parsed) {
-        if (!parsed.command().words().equals("put") || parsed.source().parts().isEmpty()) {
-            return Optional.empty();
-        }
-        LinePart part = parsed.source().parts().getFirst();
-        Word operator = part.operator();
-        boolean afterWord = parsed.positionals().getLast().end() == operator.start();
-        boolean asValue = parsed.source().words().size() == 2
-                && parsed.source().input().isEmpty()
-                && !part.words().isEmpty()
-                && part.words().getFirst().start() == operator.end();
-        if (!afterWord && !asValue) {
-            return Optional.empty();
-        }
-        return Optional.of(new BindException(
-                        operator,
-                        "\"" + operator.text()
-                                + "\" is treated as a shell operator here, not as part of the value for put",
-                        "quote the value, or add --syntax 1 for an old script; if you mean the operator, put"
-                                + " spaces around it")
-                .fault());
-    }
+    
 }

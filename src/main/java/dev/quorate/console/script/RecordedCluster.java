@@ -1,83 +1,97 @@
 package dev.quorate.console.script;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.Hint;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.failure.Refusal;
+import dev.quorate.adapter.etcd.EtcdClient;
+import java.util.function.Supplier;
+import dev.quorate.session.SettingName;
 import dev.quorate.console.line.ParsedCommand;
-import dev.quorate.console.run.Streams;
-import dev.quorate.kernel.command.Effect;
-import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.console.line.SourceText;
 import dev.quorate.session.Session;
-import dev.quorate.session.Sessions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The cluster that a recording was made on, as its first line names it. A replay on another cluster warns, and at a terminal it asks
- * before the first change. The recordings of earlier releases have another first line, and run as they always did.
+ * The cluster on which the following commands of a script were recorded, as a comment in it says. A name alone can be given to another
+ * cluster, an address can be a tunnel, and members with etcd's default settings share their ID, so the comment has all three.
+ *
+ * @param name of the context, or else the first address
+ * @param addresses empty if the recording creates the cluster, or is from release 1.1
+ * @param id empty also if the cluster did not answer
  */
-public final class RecordedCluster {
-    private static final Pattern HEADER = Pattern.compile("# Recorded on the cluster (.+) at \\d{4}-");
-    private static final Set<String> SWITCHES = Set.of("use", "connect");
+public record RecordedCluster(String name, List<String> addresses, Optional<String> id) {
 
-    private final Sessions sessions;
-    private final Streams streams;
-    private Optional<String> unconfirmed = Optional.empty();
+    private static final Pattern COMMENT = Pattern.compile(
+            "\\s*# Recorded on the cluster (.+?)(?: \\((\\S+)(?:, ID (\\p{XDigit}+))?\\))? at \\d{4}-");
 
-    RecordedCluster(Sessions sessions, Streams streams) {
-        this.sessions = sessions;
-        this.streams = streams;
+    public static RecordedCluster of(Session session, Optional<Long> id) {
+        return new RecordedCluster(session.shownName(), addresses(session), id.map(Long::toHexString));
     }
 
-    /** The first line of a recording. */
-    public static String header(Session session, Instant time) {
-        return "# Recorded on the cluster %s at %s. To run it again: quorate run FILE\n"
-                .formatted(session.shownName(), time.truncatedTo(ChronoUnit.SECONDS));
+    /** The ID of the cluster in use. Empty if it is down or refuses the login, which the next command will report. */
+public static Optional<Long> askId(Supplier<EtcdClient> client) {
+try {
+return Optional.of(client.get().membership().list(false).header().clusterId());
+} catch (OperatorException e) {
+Tolerated.failure("read the ID of the cluster", e);
+return Optional.empty();
+}
+}
+
+/** A cluster that a replay creates again, perhaps with other addresses and another ID. */
+    public static RecordedCluster created(String name) {
+        return new RecordedCluster(name, List.of(), Optional.empty());
     }
 
-    static Optional<String> in(String script) {
-        Matcher header = HEADER.matcher(script);
-        return header.lookingAt() ? Optional.of(header.group(1)) : Optional.empty();
+    /** Whether {@code command} chooses the cluster of the commands after it. */
+public static boolean isChosenBy(ParsedCommand command) {
+String words = command.command().words();
+return words.equals("use") || words.equals("connect") || (words.equals("set") && command.source().texts().contains(SettingName.ENDPOINTS.word()));
+}
+
+public String comment(Instant time) {
+        String identity = String.join(",", addresses) + id.map(", ID "::concat).orElse("");
+        return "# Recorded on the cluster %s%s at %s.\n"
+                .formatted(name, addresses.isEmpty() ? "" : " (" + identity + ")", time.truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /** Called before the first command of {@code script}. */
-    void begin(Script script) {
-        String now = sessions.current().shownName();
-        script.recordedOn()
-                .filter(recorded -> !recorded.equals(now))
-                .ifPresent(recorded -> unconfirmed = Optional.of(
-                        "%s was recorded on %s, but is running on %s".formatted(script.name(), recorded, now)));
-    }
-
-    /** @throws OperatorException if {@code command} is the first that may change something, and the operator does not agree */
-    void before(ParsedCommand command) {
-        if (SWITCHES.contains(command.command().words())) {
-            unconfirmed = Optional.empty();
+    /** The comments of {@code script} by the numbers of their lines, except those in the here-documents of its {@code commands}. */
+    static NavigableMap<Integer, RecordedCluster> in(String script, List<SourceText> commands) {
+        NavigableMap<Integer, RecordedCluster> found = new TreeMap<>();
+        List<String> lines = script.lines().toList();
+        for (int index = 0; index < lines.size(); index++) {
+            Matcher comment = COMMENT.matcher(lines.get(index));
+            if (comment.lookingAt() && !isData(comment.group().strip(), commands)) {
+                List<String> addresses = Stream.ofNullable(comment.group(2))
+                        .flatMap(list -> Stream.of(list.split(",")))
+                        .toList();
+                found.put(
+                        index + 1,
+                        new RecordedCluster(comment.group(1), addresses, Optional.ofNullable(comment.group(3))));
+            }
         }
-        if (unconfirmed.isEmpty() || !mayChange(command)) {
-            return;
-        }
-        streams.error().line("warning: " + unconfirmed.get());
-        Session session = sessions.current();
-        boolean asks = streams.questions().person()
-                && !session.options().assumeYes()
-                && !session.options().dryRun();
-        if (asks && !Confirmation.isYes(streams.questions().readLine("Continue? (yes/no) "))) {
-            throw new OperatorException(
-                    new Failure("nothing was changed", Hint.NONE, ExitCode.INTERRUPTED, Refusal.NOT_CONFIRMED));
-        }
-        unconfirmed = Optional.empty();
+        return found;
     }
 
-    /** What a command such as {@code run} does depends on other commands. */
-    private static boolean mayChange(ParsedCommand command) {
-        return command.command().effectOf().apply(command) != Effect.READS
-                || Set.of("run", "every").contains(command.command().words());
+    private static boolean isData(String text, List<SourceText> commands) {
+        return commands.stream().flatMap(line -> line.input().stream()).anyMatch(input -> input.contains(text));
+    }
+
+    static List<String> addresses(Session session) {
+        return session.etcd().endpoints().stream().map(Endpoint::authority).toList();
+    }
+
+    /** Such as {@code prod (10.0.0.1:2379)}. */
+    String place() {
+        String list = String.join(",", addresses);
+        return list.isEmpty() ? name : list.startsWith(name) ? list : name + " (" + list + ")";
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.console.script;
 
+import java.util.NavigableMap;
 import dev.quorate.console.line.SourceText;
 import java.util.List;
 import java.util.Optional;
@@ -8,9 +9,9 @@ import java.util.Optional;
  * A script that has been read.
  *
  * @param name the name of its file, or {@code -c} or {@code stdin}
- * @param recordedOn the cluster on which {@code record start} has written it
+ * @param recordedOn the clusters on which it was recorded, by the line from which each applies
  */
-public record Script(String name, List<Statement> statements, Optional<String> recordedOn) {
+public record Script(String name, List<Statement> statements, NavigableMap<Integer, RecordedCluster> recordedOn) {
 
     public Script {
         statements = List.copyOf(statements);

@@ -47,7 +47,7 @@ record ScriptChecker(CommandChecker lines, ScriptFaults faults) {
         }
         for (SourceText sample : samples(line, scope)) {
             try {
-                PlainOperators.inValue(lines.check(sample)).ifPresent(warning -> faults.warn(file, warning));
+                lines.check(sample);
             } catch (BindException e) {
                 faults.add(file, e.fault());
                 return;

@@ -20,7 +20,7 @@ final class ScriptFaults {
 
     private final Map<String, List<Finding>> byFile = new LinkedHashMap<>();
     private final Map<String, Set<Integer>> unreadable = new LinkedHashMap<>();
-    private final Set<String> warnings = new LinkedHashSet<>();
+    
 
     /** Adds errors that make a line unreadable. Further errors of that line would only be their consequences. */
     void addUnreadable(String file, List<Finding> found) {
@@ -35,15 +35,7 @@ final class ScriptFaults {
         }
     }
 
-    void warn(String file, Finding warning) {
-        if (warnings.size() < MAX_SHOWN) {
-            warnings.add("Warning: " + line(file, warning));
-        }
-    }
-
-    void showWarnings(Streams.Talk error) {
-        warnings.forEach(error::line);
-    }
+    
 
     /** Whether line {@code number} of {@code file} has errors that make it unreadable. */
     boolean makeUnreadable(String file, int number) {

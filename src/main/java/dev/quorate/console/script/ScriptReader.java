@@ -75,7 +75,7 @@ public record ScriptReader(CommandChecker lines, ScriptSyntax syntax) {
         Script script = new Reading(syntax, variables, faults, new ScriptLimits()).read(name, text, files);
         new ScriptChecker(lines, faults).check(script, Scope.first());
         faults.refuse(name, error);
-        faults.showWarnings(error);
+        
         return script;
     }
 
@@ -132,7 +132,7 @@ public record ScriptReader(CommandChecker lines, ScriptSyntax syntax) {
                         lexed.lines().stream()
                                 .<Statement>map(Statement.Command::new)
                                 .toList(),
-                        RecordedCluster.in(text));
+                        RecordedCluster.in(text, lexed.lines()));
             }
             StatementParser parser = new StatementParser(
                     lexed.lines(),
@@ -140,7 +140,7 @@ public record ScriptReader(CommandChecker lines, ScriptSyntax syntax) {
                     file -> include(name + ":" + file.line(), file, files),
                     fault -> faults.add(name, fault),
                     new StatementParser.Nesting(name, limits));
-            return new Script(name, parser.parse(), RecordedCluster.in(text));
+            return new Script(name, parser.parse(), RecordedCluster.in(text, lexed.lines()));
         }
 
         private Lexed lex(String name, String text) {

@@ -1,5 +1,9 @@
 package dev.quorate.console.script;
 
+import dev.quorate.console.condition.Conditions;
+import dev.quorate.session.Session;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Interruption;
@@ -38,7 +42,10 @@ final class ScriptRun {
     private final Streams streams;
     private final boolean echo;
     private final Steps steps;
-    private final RecordedCluster recorded;
+    
+/** One for the script, and one for each included file that is running. */
+private final Deque<ReplayGuard> guards = new ArrayDeque<>();
+
     private final CommandCounter tally = new CommandCounter();
     private final Map<String, String> variables = new HashMap<>();
 
@@ -58,14 +65,14 @@ final class ScriptRun {
         this.streams = streams;
         this.echo = options.echo();
         this.steps = new Steps(options.step(), streams.questions());
-        this.recorded = new RecordedCluster(runner.sessions(), streams);
+        
         variables.putAll(options.given());
         this.reaction = options.keepGoing() ? new Reaction.Continue() : new Reaction.Stop();
         setStatus(0);
     }
 
     void run(Script script) throws Exception {
-        recorded.begin(script);
+        guards.push(new ReplayGuard(script, runner));
         ScriptEnvironment.during(variables, () -> {
             run(script, script.statements());
             return true;
@@ -83,6 +90,7 @@ final class ScriptRun {
 
     private void run(Script script, List<Statement> block) {
         for (Statement statement : block) {
+guards.element().reach(statement);
             switch (statement) {
                 case Statement.Command command ->
                     attempt(script, command.source(), () -> command(command.source(), streams));
@@ -149,8 +157,8 @@ final class ScriptRun {
         } catch (BindException e) {
             runner.executor().report(e.asFailure().at("on-error"), streams);
         } catch (Interruption e) {
-            throw failure;
-        } catch (OperatorException e) {
+throw failure;
+} catch (OperatorException e) {
             runner.executor().report(e.at("on-error"), streams);
         } catch (LeaveException e) {
             runner.executor().report(failure, streams);
@@ -165,8 +173,10 @@ final class ScriptRun {
             return true;
         }
         ParsedCommand bound = runner.lines().check(line.filled(variables));
-        recorded.before(bound);
-        runner.executor().run(bound, to);
+        guards.forEach(guard -> guard.before(bound));
+Session before = runner.sessions().current();
+runner.executor().run(bound, to);
+guards.forEach(guard -> guard.after(bound, before));
         setStatus(0);
         return true;
     }
@@ -222,7 +232,7 @@ final class ScriptRun {
                 requireValues(text.word().open());
                 yield text.word().filled(variables).text();
             }
-            case Value.OfCluster ofCluster -> runner.conditions().clusterValue(ofCluster.word());
+            case Value.OfCluster ofCluster -> conditions().clusterValue(ofCluster.word());
             case Value.Answer answer -> {
                 CapturedOutput text = new CapturedOutput();
                 command(answer.line(), text.replacing(streams));
@@ -231,8 +241,14 @@ final class ScriptRun {
         };
     }
 
-    private void choice(Script script, Statement.If choice) {
-        attempt(script, choice.source(), () -> runner.conditions().holds(filled(choice.condition())))
+    /** For a statement that may ask the cluster. */
+private Conditions conditions() {
+guards.forEach(guard -> guard.check(true));
+return runner.conditions();
+}
+
+private void choice(Script script, Statement.If choice) {
+        attempt(script, choice.source(), () -> conditions().holds(filled(choice.condition())))
                 .ifPresent(holds -> run(script, holds ? choice.then() : choice.otherwise()));
     }
 
@@ -248,7 +264,7 @@ final class ScriptRun {
     private List<String> values(Statement.For loop) throws InterruptedException {
         loop.words().forEach(word -> requireValues(word.open()));
         if (loop.overMembers()) {
-            return runner.conditions().facts().members();
+            return conditions().facts().members();
         }
         return Statement.For.values(filled(loop.words()));
     }
@@ -260,12 +276,14 @@ final class ScriptRun {
     }
 
     private void include(Script script, Statement.Include include) {
-        try {
-            recorded.begin(include.script());
+        guards.push(new ReplayGuard(include.script(), runner));
+try {
             run(include.script(), include.script().statements());
         } catch (FailureException e) {
             throw e.at(script.place(include.source()));
-        }
+} finally {
+guards.pop();
+}
     }
 
     /** Collects what a line prints, as the value of a variable. */

@@ -1,5 +1,7 @@
 package dev.quorate.console.script;
 
+import dev.quorate.console.condition.SessionFacts;
+import java.util.function.Supplier;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.condition.Conditions;
 import dev.quorate.console.line.SafeText;
@@ -19,6 +21,7 @@ import java.util.Optional;
  * {@code on-error} says otherwise.
  *
  * @param text writes lines without their secrets
+ * @param clusterId asks the cluster in use; empty if it does not tell
  */
 public record ScriptRunner(
         CommandExecutor executor,
@@ -26,7 +29,12 @@ public record ScriptRunner(
         Conditions conditions,
         Sessions sessions,
         SessionResolver resolver,
-        SafeText text) {
+        SafeText text,
+Supplier<Optional<Long>> clusterId) {
+
+    public ScriptRunner(CommandExecutor executor, CommandChecker lines, Conditions conditions, Sessions sessions, SessionResolver resolver, SafeText text) {
+this(executor, lines, conditions, sessions, resolver, text, () -> conditions.facts() instanceof SessionFacts facts ? RecordedCluster.askId(facts.connections()::client) : Optional.empty());
+}
 
     /**
      * @param keepGoing continues after a failed line; the script still fails at the end
@@ -54,9 +62,12 @@ public record ScriptRunner(
     public int run(Script script, Options options, Streams streams) throws Exception {
         Session console = sessions.standing();
         boolean atPrompt = sessions.atPrompt();
-        return sessions.script(() -> {
-            sessions.change(resolver.forScript(sessions.standing()));
-            Session first = sessions.standing();
+        Session own = new ReplayGuard(script, this).start();
+if (!own.shownName().equals(sessions.current().shownName())) {
+streams.error().line("using %s, on which %s was recorded".formatted(own.shownName(), script.name()));
+}
+return sessions.script(resolver.forScript(own), () -> {
+Session first = sessions.standing();
             try {
                 new ScriptRun(this, options, streams).run(script);
                 return 0;

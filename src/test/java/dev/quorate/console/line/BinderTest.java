@@ -258,9 +258,8 @@ class BinderTest {
 
     @ParameterizedTest
     @CsvSource({
-        "delete k, del, 'in quorate, the command for delete is \"del\"'",
-        "rm k, del, 'in quorate, the command for rm is \"del\"'",
-        "set k v, put, 'in quorate, the command for set is \"put\"'",
+        
+        
         "ls /a, get, 'in quorate, the command for ls is \"get --prefix --keys-only\"'",
         "member-list, member list, 'in quorate, the command for member-list is \"member list\"'",
         "cluster-health, endpoint health, 'in quorate, the command for cluster-health is \"endpoint health --cluster\"'",

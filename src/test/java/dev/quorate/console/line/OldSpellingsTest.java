@@ -22,9 +22,7 @@ class OldSpellingsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "delete k        | in quorate, the command for delete is \"del\"",
-                "rm k            | in quorate, the command for rm is \"del\"",
-                "mk k v          | in quorate, the command for mk is \"put\"",
+                
                 "ls              | in quorate, the command for ls is \"get --prefix --keys-only\"",
                 "ls /a           | in quorate, the command for ls is \"get --prefix --keys-only\"",
                 "cluster-health  | in quorate, the command for cluster-health is \"endpoint health --cluster\"",
@@ -48,7 +46,10 @@ class OldSpellingsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "mkdir /a        | etcd has no directories; create the keys directly with put",
+                "rm a b          | to delete a key, run del KEY; with two keys, del deletes the range between them",
+"delete k        | to delete a key, run del KEY; with two keys, del deletes the range between them",
+"mk k v          | to create a key only if it does not exist, run txn --compare 'create(\"KEY\") = \"0\"' --then 'put KEY VALUE'; put KEY VALUE also overwrites",
+"mkdir /a        | etcd has no directories; create the keys directly with put",
                 "rmdir /a        | etcd has no directories; to delete all keys with a prefix, run del"
                         + " PREFIX --prefix",
                 "setdir /a       | etcd has no directories; create the keys directly with put",

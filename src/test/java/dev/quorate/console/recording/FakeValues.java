@@ -8,6 +8,11 @@ import java.util.Optional;
 public record FakeValues(List<Member> members) implements ClusterValues {
 
     @Override
+public Optional<Long> clusterId() {
+return Optional.of(0xc1dL);
+}
+
+@Override
     public Optional<Long> revision() {
         return Optional.empty();
     }

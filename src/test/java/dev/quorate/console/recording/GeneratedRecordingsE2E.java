@@ -54,11 +54,11 @@ class GeneratedRecordingsE2E {
             long start = advance(judge, 20);
             Path file = home.resolve("session.qs");
             BuiltProgram.Result replay = quorate.script(
-                    "\"$QUORATE\" run \"$@\"",
-                    Map.of("SECRET_1", "typed-in"),
+                    "\"$QUORATE\" connect \"$OTHER\" --save other \"$2\" \"$3\" && \"$QUORATE\" run \"$@\" --context other",
+                    Map.of("SECRET_1", "typed-in", "OTHER", etcd.endpoints().getFirst().text()),
                     List.of(
                             file.toString(),
-                            "--endpoints=" + etcd.endpoints().getFirst(),
+                            
                             "--dial-timeout=30s",
                             "--command-timeout=60s"));
 

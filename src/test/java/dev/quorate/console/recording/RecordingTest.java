@@ -79,7 +79,7 @@ class RecordingTest {
         type("get after", 0);
 
         assertThat(Files.readString(file)).isEqualTo("""
-                # Recorded on the cluster 127.0.0.1:2379 at 1970-01-01T00:00:00Z. To run it again: quorate run FILE
+                # Recorded on the cluster 127.0.0.1:2379 (127.0.0.1:2379, ID c1d) at 1970-01-01T00:00:00Z.
                 put k 'a b'
                 member remove etcd1
                 # Failed with status 7:

@@ -1,5 +1,6 @@
 package dev.quorate.console.run;
 
+import java.util.Optional;
 import dev.quorate.console.condition.ConditionCommands;
 import dev.quorate.console.condition.Conditions;
 import dev.quorate.console.condition.FakeFacts;
@@ -33,7 +34,8 @@ public final class ShellFixture {
 
     public final Commands commands = new Commands();
     public final FakeFacts facts = new FakeFacts();
-    public final Sessions sessions;
+    public Optional<Long> clusterId = Optional.of(0xc1dL);
+public final Sessions sessions;
     final SessionResolver resolver;
     final Binder binder;
     final CommandExecutor executor;
@@ -45,9 +47,13 @@ public final class ShellFixture {
     private final Path audit;
 
     public ShellFixture(Path home, CommandSpec... more) {
+this(home, Map.of(), more);
+}
+
+public ShellFixture(Path home, Map<String, String> environment, CommandSpec... more) {
         StateDirectory quorateHome = new StateDirectory(home);
         contexts = new ContextStore(quorateHome);
-        resolver = new SessionResolver(Map.of(), contexts);
+        resolver = new SessionResolver(environment, contexts);
         SecretReferences secrets = SecretReferences.in(Map.of("HOME", "/srv/ann"));
         FailureReporter reporter = new FailureReporter();
         Clock clock = Clock.fixed(Instant.parse("2026-01-02T03:04:05Z"), ZoneOffset.UTC);
@@ -71,7 +77,7 @@ public final class ShellFixture {
         CommandChecker lines =
                 new CommandChecker(binder, () -> sessions.current().options().assumeYes(), secrets);
         reader = new ScriptReader(lines);
-        runner = new ScriptRunner(executor, lines, conditions, sessions, resolver, text);
+        runner = new ScriptRunner(executor, lines, conditions, sessions, resolver, text, () -> clusterId);
     }
 
     private List<String> urls(List<String> names) {

@@ -188,7 +188,7 @@ final class FakeConsole {
                         conditions,
                         sessions,
                         new SessionResolver(Map.of(), new ContextStore(StateDirectory.of(System.getenv()))),
-                        text),
+                        text, Optional::empty),
                 Map.of());
     }
 

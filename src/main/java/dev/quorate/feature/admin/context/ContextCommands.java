@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.context;
 
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ContextGuard;
@@ -49,7 +50,7 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
                 declare("use", "Switches to a saved context and makes it the default for new consoles")
                         .example("use prod")
                         .details(
-                                "The console keeps your login to each cluster until it exits. It does not keep set yes.")
+                                "The console keeps your login to each cluster until it exits. It does not keep set yes. In a script, the default is not changed.")
                         .alias("context use")
                         .arguments(TARGET)
                         .flags(NONE)
@@ -154,7 +155,7 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
         Context context = contexts.get(name);
         List<List<String>> rows = new ArrayList<>();
         context.values().words().forEach((setting, word) -> rows.add(List.of(setting.word(), word)));
-        rows.add(List.of("protected", Boolean.toString(contexts.isProtected(name))));
+        rows.add(new Cells().text("protected").flag(contexts.isProtected(name)));
         invocation.print(new Listing(List.of("setting", "value"), rows));
         resolver.using(sessions.standing(), context).warning().ifPresent(invocation::note);
     }
