@@ -89,21 +89,21 @@ class ClusterSwitchTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"use other", "use --none", "context save new", "connect " + OTHER + " --save new"})
-void aScriptDoesNotChangeTheDefault(String command) throws IOException {
-var contexts = new ContextStore(new StateDirectory(home));
-Path script = Files.writeString(home.resolve("switch.quorate"), command);
+    @ValueSource(strings = {"use other", "use --none", "context save new", "connect " + OTHER + " --save new"})
+    void aScriptDoesNotChangeTheDefault(String command) throws IOException {
+        var contexts = new ContextStore(new StateDirectory(home));
+        Path script = Files.writeString(home.resolve("switch.quorate"), command);
 
-assertThat(type("run " + script).error()).noneMatch(line -> line.startsWith("Error"));
-assertThat(contexts.current().map(Context::name)).contains("prod");
+        assertThat(type("run " + script).error()).noneMatch(line -> line.startsWith("Error"));
+        assertThat(contexts.current().map(Context::name)).contains("prod");
 
-contexts.forgetCurrent();
-type("run " + script);
-assertThat(contexts.current()).isEmpty();
-}
+        contexts.forgetCurrent();
+        type("run " + script);
+        assertThat(contexts.current()).isEmpty();
+    }
 
-@Test
-void aScriptThatSwitchesBackSaysNothingAboutTheConsole() throws IOException {
+    @Test
+    void aScriptThatSwitchesBackSaysNothingAboutTheConsole() throws IOException {
         Path script = Files.writeString(home.resolve("switch.quorate"), "use other; use prod");
 
         assertThat(type("run " + script).error()).hasSize(2).allMatch(line -> line.startsWith("using "));

@@ -1,8 +1,5 @@
 package dev.quorate;
 
-import dev.quorate.session.StateDirectory;
-import dev.quorate.session.ContextStore;
-import dev.quorate.testing.DefaultAfterScript;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
@@ -10,6 +7,9 @@ import dev.quorate.console.run.Questions;
 import dev.quorate.console.run.StreamQuestions;
 import dev.quorate.console.run.Streams;
 import dev.quorate.kernel.output.Surface;
+import dev.quorate.session.ContextStore;
+import dev.quorate.session.StateDirectory;
+import dev.quorate.testing.DefaultAfterScript;
 import dev.quorate.testing.Waits;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -245,9 +245,11 @@ public final class Program {
         List<String> arguments = new ArrayList<>(leadingOptions);
         arguments.addAll(List.of(words));
         arguments.addAll(trailingOptions);
-        Optional<DefaultAfterScript> after = arguments.contains("-c") || arguments.contains("run") ? Optional.of(new DefaultAfterScript(new ContextStore(StateDirectory.of(environment)))) : Optional.empty();
-int status = run(new ProgramStart(List.copyOf(arguments), environment, streams, false));
-after.ifPresent(script -> script.select(String.join("\n", List.copyOf(error))));
+        Optional<DefaultAfterScript> after = arguments.contains("-c") || arguments.contains("run")
+                ? Optional.of(new DefaultAfterScript(new ContextStore(StateDirectory.of(environment))))
+                : Optional.empty();
+        int status = run(new ProgramStart(List.copyOf(arguments), environment, streams, false));
+        after.ifPresent(script -> script.select(String.join("\n", List.copyOf(error))));
         return new Result(status, out.toString(StandardCharsets.UTF_8), error);
     }
 

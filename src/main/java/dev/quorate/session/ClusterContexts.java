@@ -30,21 +30,17 @@ public record ClusterContexts(
         Session next = following(before, context);
         sessions.change(next);
         if (before.cluster().equals(next.cluster())) {
-resolver.differences(before, next).forEach(change -> notes.accept("changed the session's " + change));
-} else if (!isDefault(name)) {
-notes.accept("this script now uses %1$s; to use it afterwards too, run: use %1$s".formatted(name));
-} else if (before.layers().base().isPresent()
+            resolver.differences(before, next).forEach(change -> notes.accept("changed the session's " + change));
+        } else if (!isDefault(name)) {
+            notes.accept("this script now uses %1$s; to use it afterwards too, run: use %1$s".formatted(name));
+        } else if (before.layers().base().isPresent()
                 || !before.layers()
                         .set()
                         .only(SettingName.Part.CONNECTION)
                         .words()
                         .isEmpty()) {
             notes.accept("switched from %s to %s; to switch back, run: use %s"
-                    .formatted(
-                            before.shownName(),
-                            name,
-                            
-                            before.cluster().orElse("-")));
+                    .formatted(before.shownName(), name, before.cluster().orElse("-")));
         }
         if (before.login().isPresent() && next.login().isEmpty()) {
             notes.accept("the login as %s does not apply to %s; to log in, run: set user NAME"
@@ -59,7 +55,8 @@ notes.accept("this script now uses %1$s; to use it afterwards too, run: use %1$s
     public void add(String name, EtcdSettings settings, Consumer<String> notes) {
         Context context = new Context(name, connecting(SettingValues.NONE, settings));
         contexts.saveForLater(context);
-notes.accept(isDefault(name)
+        notes.accept(
+                isDefault(name)
                         ? "saved the context %s, and made it the default".formatted(name)
                         : "saved the context %1$s; to select it, run: use %1$s".formatted(name));
         Session before = sessions.standing();
@@ -73,10 +70,10 @@ notes.accept(isDefault(name)
     }
 
     private boolean isDefault(String name) {
-return contexts.current().map(Context::name).equals(Optional.of(name));
-}
+        return contexts.current().map(Context::name).equals(Optional.of(name));
+    }
 
-public ClusterLogins logins() {
+    public ClusterLogins logins() {
         return new ClusterLogins(resolver, sessions, connections);
     }
 

@@ -128,26 +128,26 @@ public record ContextStore(StateDirectory stateDirectory) {
     }
 
     /** Makes later lines from a shell and later consoles start without a context, except in a script. */
-public void forgetCurrent() {
-setDefault(Optional.empty());
-}
+    public void forgetCurrent() {
+        setDefault(Optional.empty());
+    }
 
-/** The only writer of the default. A script has its own session, and must not redirect the commands that people type later. */
-private void setDefault(Optional<String> name) {
-if (Sessions.isScriptRunning()) {
-return;
-}
-Path file = stateDirectory.currentContext();
-if (name.isPresent()) {
-write(file, name.get() + "\n");
-return;
-}
-try {
-Files.deleteIfExists(file);
-} catch (IOException e) {
-throw OperatorException.of(ExitCode.IO, "cannot delete " + file + ": " + e.getMessage());
-}
-}
+    /** The only writer of the default. A script has its own session, and must not redirect the commands that people type later. */
+    private void setDefault(Optional<String> name) {
+        if (Sessions.isScriptRunning()) {
+            return;
+        }
+        Path file = stateDirectory.currentContext();
+        if (name.isPresent()) {
+            write(file, name.get() + "\n");
+            return;
+        }
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw OperatorException.of(ExitCode.IO, "cannot delete " + file + ": " + e.getMessage());
+        }
+    }
 
     /** The context used last, unless it was deleted. */
     public Optional<Context> current() {
@@ -170,9 +170,9 @@ throw OperatorException.of(ExitCode.IO, "cannot delete " + file + ": " + e.getMe
     }
 
     /** Makes new consoles and lines from a shell start with the context {@code name}, except in a script. */
-public void use(String name) {
-setDefault(Optional.of(get(name).name()));
-}
+    public void use(String name) {
+        setDefault(Optional.of(get(name).name()));
+    }
 
     private String remembered() {
         Path file = stateDirectory.currentContext();

@@ -55,12 +55,13 @@ record EnvironmentAdvice(Map<String, String> environment) {
     }
 
     /** Whether a variable names a cluster. Even if it is ignored, the operator does not mean the default cluster. */
-boolean namesEndpoints() {
-String endpoints = SettingName.ENDPOINTS.variable().orElseThrow();
-return isSet(endpoints) || OLD.entrySet().stream().anyMatch(old -> old.getValue().equals(endpoints) && isSet(old.getKey()));
-}
+    boolean namesEndpoints() {
+        String endpoints = SettingName.ENDPOINTS.variable().orElseThrow();
+        return isSet(endpoints)
+                || OLD.entrySet().stream().anyMatch(old -> old.getValue().equals(endpoints) && isSet(old.getKey()));
+    }
 
-private static boolean isKnown(String variable) {
+    private static boolean isKnown(String variable) {
         return OLD.containsKey(variable)
                 || NOT_SETTINGS.contains(variable)
                 || Arrays.stream(SettingName.values())

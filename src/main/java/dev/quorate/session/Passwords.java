@@ -1,19 +1,9 @@
 package dev.quorate.session;
 
-import dev.quorate.session.passphrase.SecretFile;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
-import dev.quorate.base.environment.SmallFile;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
-import java.io.BufferedReader;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import dev.quorate.session.passphrase.SecretFile;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,6 +103,4 @@ final class Passwords {
     private static EtcdSettings with(Session session, String user, String password) {
         return session.etcd().withCredentials(new Credentials(user, password));
     }
-
-    
 }

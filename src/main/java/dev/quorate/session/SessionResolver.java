@@ -1,6 +1,5 @@
 package dev.quorate.session;
 
-import java.util.stream.Stream;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointList;
 import dev.quorate.base.concurrent.Lazy;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Creates sessions from the flags of a line, {@code set}, a saved context, the environment, the files of kubeadm and the defaults, in this
@@ -141,21 +141,26 @@ public final class SessionResolver {
      * {@code session} with the context {@code name}, or with none if there is no such context, in place of a cluster that is only the
      * default. A session whose cluster the operator has chosen is not changed. Flags still apply.
      */
-public Session insteadOfDefault(Session session, String name) {
-SettingLayers layers = session.layers();
-boolean chosen = layers.base().filter(Base::chosen).isPresent()
-|| !layers.set().only(Part.CONNECTION).words().isEmpty()
-|| Stream.of(SettingName.ENDPOINTS, SettingName.DISCOVERY_SRV).flatMap(place -> given.find(place, layers).stream())
-.anyMatch(value -> value.source().kind() != SettingSource.Kind.CONTEXT);
-return chosen ? session : session(layers.withBase(contexts.find(name).map(context -> Base.of(context, true))));
-}
+    public Session insteadOfDefault(Session session, String name) {
+        SettingLayers layers = session.layers();
+        boolean chosen = layers.base().filter(Base::chosen).isPresent()
+                || !layers.set().only(Part.CONNECTION).words().isEmpty()
+                || Stream.of(SettingName.ENDPOINTS, SettingName.DISCOVERY_SRV)
+                        .flatMap(place -> given.find(place, layers).stream())
+                        .anyMatch(value -> value.source().kind() != SettingSource.Kind.CONTEXT);
+        return chosen ? session : session(layers.withBase(contexts.find(name).map(context -> Base.of(context, true))));
+    }
 
-/** The addresses of the context {@code name}; empty if there is no such context. */
-public Optional<List<String>> addressesOf(String name) {
-return contexts.find(name).map(context -> session(SettingLayers.NONE.on(Optional.of(Base.of(context, true)))).etcd().endpoints().stream().map(Endpoint::authority).toList());
-}
+    /** The addresses of the context {@code name}; empty if there is no such context. */
+    public Optional<List<String>> addressesOf(String name) {
+        return contexts.find(name)
+                .map(context ->
+                        session(SettingLayers.NONE.on(Optional.of(Base.of(context, true)))).etcd().endpoints().stream()
+                                .map(Endpoint::authority)
+                                .toList());
+    }
 
-/** {@code session} with the user and password that {@code earlier} had, if both have the same endpoints. */
+    /** {@code session} with the user and password that {@code earlier} had, if both have the same endpoints. */
     public Session withLoginOf(Session earlier, Session session) {
         return earlier.hasEndpointsOf(session) ? keepingLogin(earlier, session) : session;
     }
@@ -252,8 +257,10 @@ return contexts.find(name).map(context -> session(SettingLayers.NONE.on(Optional
     }
 
     private Optional<Base> named(SettingValues flags, boolean ofLine) {
-return flags.find(SettingName.CONTEXT).filter(name -> !name.isEmpty()).map(name -> new Base(name, contexts.get(name).values(), true, ofLine));
-}
+        return flags.find(SettingName.CONTEXT)
+                .filter(name -> !name.isEmpty())
+                .map(name -> new Base(name, contexts.get(name).values(), true, ofLine));
+    }
 
     private Session session(SettingLayers layers) {
         return new SettingsReader(name -> find(name, layers)).session(layers);

@@ -59,12 +59,12 @@ public final class Sessions {
     }
 
     public boolean inScript() {
-return isScriptRunning();
-}
+        return isScriptRunning();
+    }
 
-static boolean isScriptRunning() {
-return SCRIPT.isBound();
-}
+    static boolean isScriptRunning() {
+        return SCRIPT.isBound();
+    }
 
     /** Whether the command was typed at the prompt of a console, and is not part of a script or given by a shell. */
     public boolean atPrompt() {
@@ -112,11 +112,11 @@ return SCRIPT.isBound();
      * script.
      */
     public <T> T script(Callable<T> lines) throws Exception {
-return script(current(), lines);
-}
+        return script(current(), lines);
+    }
 
-public <T> T script(Session first, Callable<T> lines) throws Exception {
-return ScopedValue.where(SCRIPT, new StandingSession(first))
+    public <T> T script(Session first, Callable<T> lines) throws Exception {
+        return ScopedValue.where(SCRIPT, new StandingSession(first))
                 .where(OVERLAY, Optional.empty())
                 .call(lines::call);
     }

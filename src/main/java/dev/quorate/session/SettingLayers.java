@@ -29,9 +29,9 @@ public record SettingLayers(SettingValues line, SettingValues set, Optional<Base
      * @param fromFlag whether {@code --context} of the running line or script has named it
      */
     public record Base(String name, SettingValues values, boolean chosen, boolean fromFlag) {
-Base(String name, SettingValues values, boolean chosen) {
-this(name, values, chosen, false);
-}
+        Base(String name, SettingValues values, boolean chosen) {
+            this(name, values, chosen, false);
+        }
 
         static Base of(Context context, boolean chosen) {
             return new Base(context.name(), context.values(), chosen);
@@ -48,10 +48,10 @@ this(name, values, chosen, false);
     }
 
     public boolean hasContextFromFlag() {
-return base.filter(Base::fromFlag).isPresent();
-}
+        return base.filter(Base::fromFlag).isPresent();
+    }
 
-/** Whether neither a flag nor {@code set} has replaced the endpoints of the context or connection. */
+    /** Whether neither a flag nor {@code set} has replaced the endpoints of the context or connection. */
     public boolean hasEndpointsOfBase() {
         return !line.has(SettingName.ENDPOINTS) && !set.has(SettingName.ENDPOINTS);
     }

@@ -136,7 +136,7 @@ class SandboxProceduresE2E {
     }
 
     private static void prepare(ProcedureReplay replay, String commands) throws Exception {
-String selection = commands.startsWith("sandbox up") ? " && quorate use sandbox" : "";
+        String selection = commands.startsWith("sandbox up") ? " && quorate use sandbox" : "";
         assertThat(replay.run("quorate -c '" + commands + "'" + selection)).doesNotContain("Error");
     }
 

@@ -49,14 +49,17 @@ class SessionResolverTest {
     }
 
     @Test
-void theDefaultClusterDoesNotGetCommandsThatAnIgnoredVariableMeantForAnother() {
-contexts.use("prod");
+    void theDefaultClusterDoesNotGetCommandsThatAnIgnoredVariableMeantForAnother() {
+        contexts.use("prod");
 
-assertThat(resolver(Map.of("ETCDCTL_ENDPOINT", "staging:2379")).forOneLine().cluster()).isEmpty();
-}
+        assertThat(resolver(Map.of("ETCDCTL_ENDPOINT", "staging:2379"))
+                        .forOneLine()
+                        .cluster())
+                .isEmpty();
+    }
 
-@Test
-void takesEveryVariableOfEtcdctl() {
+    @Test
+    void takesEveryVariableOfEtcdctl() {
         Session session = resolver(Map.ofEntries(
                         Map.entry("ETCDCTL_API", "3"),
                         Map.entry("ETCDCTL_ENDPOINTS", "10.0.0.1:2379, 10.0.0.2:2379"),

@@ -1,8 +1,7 @@
 package dev.quorate.testing;
 
-import dev.quorate.session.StateDirectory;
 import dev.quorate.session.ContextStore;
-import java.util.Optional;
+import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.terminal.TerminalDriver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The built program as a process of its own, with a home of its own for it and for SSH. */
 public final class BuiltProgram {
@@ -59,11 +59,13 @@ public final class BuiltProgram {
     private Result await(ProcessBuilder builder) throws IOException, InterruptedException {
         Path output = Files.createTempFile(home, "output", "");
         Path error = Files.createTempFile(home, "error", "");
-        Optional<DefaultAfterScript> after = builder.command().contains("-c") ? Optional.of(new DefaultAfterScript(new ContextStore(StateDirectory.of(builder.environment())))) : Optional.empty();
-int status = started(builder, output, error).waitFor();
-Result result = new Result(status, Files.readString(output), Files.readString(error, StandardCharsets.UTF_8));
-after.ifPresent(script -> script.select(result.error()));
-return result;
+        Optional<DefaultAfterScript> after = builder.command().contains("-c")
+                ? Optional.of(new DefaultAfterScript(new ContextStore(StateDirectory.of(builder.environment()))))
+                : Optional.empty();
+        int status = started(builder, output, error).waitFor();
+        Result result = new Result(status, Files.readString(output), Files.readString(error, StandardCharsets.UTF_8));
+        after.ifPresent(script -> script.select(result.error()));
+        return result;
     }
 
     /** Starts it with nothing to read, and what it says in files. */

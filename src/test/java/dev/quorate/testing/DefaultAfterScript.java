@@ -21,7 +21,15 @@ public record DefaultAfterScript(ContextStore contexts, List<String> before) {
     /** Follows the advice in {@code error}. Without a default, the first new context becomes it. */
     public void select(String error) {
         List<String> names = contexts.names();
-        ADVICE.matcher(error).results().map(advice -> advice.group(1)).filter(names::contains).forEach(contexts::use);
-        names.stream().filter(name -> !before.contains(name)).findFirst().filter(_ -> contexts.current().isEmpty()).ifPresent(contexts::use);
+        ADVICE.matcher(error)
+                .results()
+                .map(advice -> advice.group(1))
+                .filter(names::contains)
+                .forEach(contexts::use);
+        names.stream()
+                .filter(name -> !before.contains(name))
+                .findFirst()
+                .filter(_ -> contexts.current().isEmpty())
+                .ifPresent(contexts::use);
     }
 }

@@ -92,16 +92,16 @@ public final class EncryptedKeys {
     static PrivateKey decrypt(Path file, Pem block, PassphraseSource source) {
         try (Passphrase passphrase = source.passphraseFor(file.toString())) {
             try {
-return decrypt(file, block, passphrase, !passphrase.isAscii());
-} catch (OperatorException first) {
-try (Passphrase earlier = passphrase.earlier().orElseThrow(() -> first)) {
-return decrypt(file, block, earlier, false);
-} catch (OperatorException _) {
-throw first;
-}
-}
-}
-}
+                return decrypt(file, block, passphrase, !passphrase.isAscii());
+            } catch (OperatorException first) {
+                try (Passphrase earlier = passphrase.earlier().orElseThrow(() -> first)) {
+                    return decrypt(file, block, earlier, false);
+                } catch (OperatorException _) {
+                    throw first;
+                }
+            }
+        }
+    }
 
     /** @param bytesToo whether to try again with the passphrase's UTF-8 bytes as characters */
     private static PrivateKey decrypt(Path file, Pem block, Passphrase passphrase, boolean bytesToo) {

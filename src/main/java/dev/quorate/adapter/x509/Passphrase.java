@@ -1,43 +1,43 @@
 package dev.quorate.adapter.x509;
 
 import dev.quorate.base.failure.OperatorException;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A passphrase. It never appears in {@code toString}; {@link #close} overwrites it. */
 public final class Passphrase implements AutoCloseable {
 
     private final char[] characters;
-private final char[] earlier;
-private final @Nullable OperatorException unreadable;
+    private final char[] earlier;
+    private final @Nullable OperatorException unreadable;
 
-private Passphrase(char[] characters) {
-this(characters, new char[0], null);
-}
+    private Passphrase(char[] characters) {
+        this(characters, new char[0], null);
+    }
 
-private Passphrase(char[] characters, char[] earlier, @Nullable OperatorException unreadable) {
-this.characters = characters;
-this.earlier = earlier;
-this.unreadable = unreadable;
-}
+    private Passphrase(char[] characters, char[] earlier, @Nullable OperatorException unreadable) {
+        this.characters = characters;
+        this.earlier = earlier;
+        this.unreadable = unreadable;
+    }
 
-/** A passphrase that also opens keys which were encrypted with {@code earlier}. If {@code read} fails, it opens only those. */
-public static Passphrase orEarlier(Supplier<char[]> read, char[] earlier) {
-try {
-return new Passphrase(read.get(), earlier, null);
-} catch (OperatorException e) {
-return new Passphrase(new char[0], earlier, e);
-}
-}
+    /** A passphrase that also opens keys which were encrypted with {@code earlier}. If {@code read} fails, it opens only those. */
+    public static Passphrase orEarlier(Supplier<char[]> read, char[] earlier) {
+        try {
+            return new Passphrase(read.get(), earlier, null);
+        } catch (OperatorException e) {
+            return new Passphrase(new char[0], earlier, e);
+        }
+    }
 
-Optional<Passphrase> earlier() {
-return earlier.length == 0 || Arrays.equals(earlier, characters) ? Optional.empty() : Optional.of(of(earlier));
-}
+    Optional<Passphrase> earlier() {
+        return earlier.length == 0 || Arrays.equals(earlier, characters) ? Optional.empty() : Optional.of(of(earlier));
+    }
 
     /** Copies {@code characters}; the caller may overwrite them. */
     public static Passphrase of(char[] characters) {
@@ -50,11 +50,11 @@ return earlier.length == 0 || Arrays.equals(earlier, characters) ? Optional.empt
 
     /** The characters themselves, not a copy. */
     public char[] characters() {
-if (unreadable != null) {
-throw unreadable;
-}
-return characters;
-}
+        if (unreadable != null) {
+            throw unreadable;
+        }
+        return characters;
+    }
 
     boolean isAscii() {
         return CharBuffer.wrap(characters()).chars().allMatch(character -> character <= 0x7f);
@@ -81,7 +81,7 @@ return characters;
     @Override
     public void close() {
         Arrays.fill(characters, '\0');
-Arrays.fill(earlier, '\0');
+        Arrays.fill(earlier, '\0');
     }
 
     @Override

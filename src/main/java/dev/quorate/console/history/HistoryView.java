@@ -1,5 +1,7 @@
 package dev.quorate.console.history;
 
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
@@ -32,8 +34,11 @@ record HistoryView(List<HistoryEntry> entries, int first) implements View {
     public Table table() {
         List<List<String>> rows = new ArrayList<>();
         for (HistoryEntry entry : entries) {
-            rows.add(List.of(
-                    String.valueOf(first + rows.size()), entry.time().toString(), entry.line(), failure(entry)));
+            rows.add(new Cells()
+                    .number(first + rows.size())
+                    .text(entry.time().toString())
+                    .text(entry.line())
+                    .cell(Cell.of(entry.status() != 0).shownAs(failure(entry))));
         }
         return Table.leftAligned(List.of("number", "time", "line", "failed"), rows);
     }

@@ -1,5 +1,7 @@
 package dev.quorate.console.jobs;
 
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
@@ -37,12 +39,12 @@ record JobsView(List<JobStatus> jobs) implements TableView {
     }
 
     private static List<String> row(JobStatus job) {
-        return List.of(
-                String.valueOf(job.number()),
-                job.state().toString(),
-                JobStatus.seconds(job.elapsed()),
-                job.cluster(),
-                job.line(),
-                job.details());
+        return new Cells()
+                .number(job.number())
+                .text(job.state().toString())
+                .cell(Cell.duration(job.elapsed(), JobStatus.seconds(job.elapsed())))
+                .text(job.cluster())
+                .text(job.line())
+                .text(job.details());
     }
 }

@@ -145,7 +145,7 @@ public record Binder(CommandCatalog catalog) {
                 pipeline(line),
                 Optional.empty());
         ShellOperators.refuseInWord(parsed);
-checkFilters(parsed);
+        checkFilters(parsed);
         checkVariables(parsed);
         return parsed;
     }

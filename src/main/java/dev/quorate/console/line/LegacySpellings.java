@@ -37,7 +37,6 @@ public final class LegacySpellings {
     private static final Spelling LIST = new Spelling(List.of("get"), "", List.of("--prefix", "--keys-only"));
 
     private static final Map<String, Spelling> TODAY = Map.ofEntries(
-            
             Map.entry("ls", LIST),
             Map.entry("cluster-health", new Spelling(List.of("endpoint", "health"), null, List.of("--cluster"))),
             Map.entry("backup", Spelling.of("snapshot save")),
@@ -71,13 +70,16 @@ public final class LegacySpellings {
     private static final String SEARCH =
             "to search keys and values, run get PREFIX --search TEXT; use '' as the prefix for all keys";
 
-    private static final String DELETE = "to delete a key, run del KEY; with two keys, del deletes the range between them";
+    private static final String DELETE =
+            "to delete a key, run del KEY; with two keys, del deletes the range between them";
 
-private static final Map<String, String> ADVICE = Map.ofEntries(
-            Map.entry("mk", "to create a key only if it does not exist, run txn --compare 'create(\"KEY\") = \"0\"' --then 'put KEY VALUE'; put KEY VALUE also overwrites"),
-Map.entry("rm", DELETE),
-Map.entry("delete", DELETE),
-Map.entry("mkdir", "etcd has no directories; create the keys directly with put"),
+    private static final Map<String, String> ADVICE = Map.ofEntries(
+            Map.entry(
+                    "mk",
+                    "to create a key only if it does not exist, run txn --compare 'create(\"KEY\") = \"0\"' --then 'put KEY VALUE'; put KEY VALUE also overwrites"),
+            Map.entry("rm", DELETE),
+            Map.entry("delete", DELETE),
+            Map.entry("mkdir", "etcd has no directories; create the keys directly with put"),
             Map.entry("rmdir", "etcd has no directories; to delete all keys with a prefix, run del PREFIX --prefix"),
             Map.entry("setdir", "etcd has no directories; create the keys directly with put"),
             Map.entry("updatedir", "etcd has no directories; to keep expiring keys alive, run lease keep-alive LEASE"),

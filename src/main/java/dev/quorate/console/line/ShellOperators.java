@@ -54,24 +54,31 @@ final class ShellOperators {
      * Refuses an operator that may be meant as part of an argument, if that mistake would change a key or overwrite a file: {@code put KEY
      * a>b}, {@code del a|b}, and {@code put KEY >b}, which has no value.
      */
-static void refuseInWord(ParsedCommand parsed) throws BindException {
-SourceText line = parsed.source();
-if (line.parts().isEmpty() || (parsed.positionals().isEmpty() && parsed.flags().isEmpty())) {
-return;
-}
-LinePart part = line.parts().getFirst();
-Word operator = part.operator();
-boolean endsWord = line.words().stream().anyMatch(word -> word.end() == operator.start());
-boolean beginsValue = parsed.command().words().equals("put") && line.words().size() == 2 && line.input().isEmpty()
-&& part.words().stream().anyMatch(word -> word.start() == operator.end());
-boolean harmful = redirects(operator.text()) || parsed.command().effect() != Effect.READS;
-if (harmful && (endsWord || beginsValue)) {
-throw new BindException(operator, "\"%s\" has no spaces around it, so it could be %s or part of an argument".formatted(operator.text(), meaning(operator.text())),
-"quote the whole argument, as in 'a%1$sb', or put a space before and after %1$s".formatted(operator.text()));
-}
-}
+    static void refuseInWord(ParsedCommand parsed) throws BindException {
+        SourceText line = parsed.source();
+        if (line.parts().isEmpty()
+                || (parsed.positionals().isEmpty() && parsed.flags().isEmpty())) {
+            return;
+        }
+        LinePart part = line.parts().getFirst();
+        Word operator = part.operator();
+        boolean endsWord = line.words().stream().anyMatch(word -> word.end() == operator.start());
+        boolean beginsValue = parsed.command().words().equals("put")
+                && line.words().size() == 2
+                && line.input().isEmpty()
+                && part.words().stream().anyMatch(word -> word.start() == operator.end());
+        boolean harmful = redirects(operator.text()) || parsed.command().effect() != Effect.READS;
+        if (harmful && (endsWord || beginsValue)) {
+            throw new BindException(
+                    operator,
+                    "\"%s\" has no spaces around it, so it could be %s or part of an argument"
+                            .formatted(operator.text(), meaning(operator.text())),
+                    "quote the whole argument, as in 'a%1$sb', or put a space before and after %1$s"
+                            .formatted(operator.text()));
+        }
+    }
 
-/** What {@code operator} does in a shell. */
+    /** What {@code operator} does in a shell. */
     static String meaning(String operator) {
         if (operator.equals("`") || operator.equals("$(")) {
             return "command substitution";

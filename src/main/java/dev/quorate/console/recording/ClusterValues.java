@@ -9,7 +9,7 @@ public interface ClusterValues {
 
     List<Member> members();
 
-Optional<Long> clusterId();
+    Optional<Long> clusterId();
 
     /** What {@code let NAME = revision} would set now. */
     Optional<Long> revision();

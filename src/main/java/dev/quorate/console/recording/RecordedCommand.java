@@ -1,10 +1,10 @@
 package dev.quorate.console.recording;
 
-import dev.quorate.console.script.RecordedCluster;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.run.Outcome;
 import dev.quorate.console.script.PromptStatements;
+import dev.quorate.console.script.RecordedCluster;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.ReplayNotes;
 import dev.quorate.kernel.command.ValueTypes;
@@ -47,11 +47,12 @@ record RecordedCommand(SourceText line, Optional<ParsedCommand> parsed, ReplayNo
     }
 
     boolean switchesCluster() {
-return parsed.filter(RecordedCluster::isChosenBy).isPresent();
-}
+        return parsed.filter(RecordedCluster::isChosenBy).isPresent();
+    }
 
-boolean choosesCluster() {
-return switchesCluster() || parsed.map(ParsedCommand::settings)
+    boolean choosesCluster() {
+        return switchesCluster()
+                || parsed.map(ParsedCommand::settings)
                         .filter(given -> given.has(SettingName.ENDPOINTS) || given.has(SettingName.CONTEXT))
                         .isPresent();
     }

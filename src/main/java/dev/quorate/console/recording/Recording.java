@@ -54,11 +54,11 @@ public final class Recording {
     private volatile @Nullable PromptStatements console;
     private RecordedScript script = new RecordedScript();
     private final Set<String> variables = new HashSet<>();
-    
-/** The clusters that the recorded commands have created. */
-private final Set<String> created = new HashSet<>();
 
-private int secrets;
+    /** The clusters that the recorded commands have created. */
+    private final Set<String> created = new HashSet<>();
+
+    private int secrets;
     private int commands;
     private int doubtful;
 
@@ -111,7 +111,7 @@ private int secrets;
         script = new RecordedScript();
         script.add(begin);
         variables.clear();
-created.clear();
+        created.clear();
         secrets = 0;
         commands = 0;
         doubtful = 0;
@@ -168,29 +168,34 @@ created.clear();
         for (int number = earlier + 1; leftOut.isEmpty() && number <= secrets; number++) {
             error.line("a secret was not recorded; before a replay, export SECRET_" + number);
         }
-        if (command.switchesCluster() ? outcome.succeeded() : !name.equals(sessions.current().shownName())) {
-addSwitch(command.switchesCluster());
-}
-after.ifPresent(revision -> script.reached(revision, true));
+        if (command.switchesCluster()
+                ? outcome.succeeded()
+                : !name.equals(sessions.current().shownName())) {
+            addSwitch(command.switchesCluster());
+        }
+        after.ifPresent(revision -> script.reached(revision, true));
         warnings.forEach(warning -> error.line("warning: this command may not replay: " + warning));
         save(error);
         return outcome;
     }
 
     /** Says on which cluster the next commands are recorded. One that was not {@code chosen} was created by the last command. */
-private void addSwitch(boolean chosen) {
-Optional<String> context = sessions.current().cluster();
-if (!chosen) {
-context.ifPresent(created::add);
-}
-script.add(context.filter(created::contains).map(RecordedCluster::created).orElseGet(this::identified).comment(clock.instant()));
-}
+    private void addSwitch(boolean chosen) {
+        Optional<String> context = sessions.current().cluster();
+        if (!chosen) {
+            context.ifPresent(created::add);
+        }
+        script.add(context.filter(created::contains)
+                .map(RecordedCluster::created)
+                .orElseGet(this::identified)
+                .comment(clock.instant()));
+    }
 
-private RecordedCluster identified() {
-return RecordedCluster.of(sessions.current(), cluster.clusterId());
-}
+    private RecordedCluster identified() {
+        return RecordedCluster.of(sessions.current(), cluster.clusterId());
+    }
 
-/** Writes the whole file, because earlier entries may have changed. Ctrl-C must not cancel that. */
+    /** Writes the whole file, because earlier entries may have changed. Ctrl-C must not cancel that. */
     private void save(Streams.Talk error) {
         Path to = Objects.requireNonNull(file);
         boolean interrupted = Thread.interrupted();

@@ -1,12 +1,12 @@
 package dev.quorate.console.recording;
 
-import dev.quorate.console.script.RecordedCluster;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.condition.SessionFacts;
+import dev.quorate.console.script.RecordedCluster;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,11 +24,11 @@ public record SessionValues(SessionFacts facts) implements ClusterValues {
     }
 
     @Override
-public Optional<Long> clusterId() {
-return ask(client -> RecordedCluster.askId(() -> client)).flatMap(id -> id);
-}
+    public Optional<Long> clusterId() {
+        return ask(client -> RecordedCluster.askId(() -> client)).flatMap(id -> id);
+    }
 
-private <T> Optional<T> ask(ParallelWork.Work<EtcdClient, T> question) {
+    private <T> Optional<T> ask(ParallelWork.Work<EtcdClient, T> question) {
         try {
             Optional<EtcdClient> client = facts.connections().clientInBackground();
             return client.isPresent() ? Optional.of(question.on(client.get())) : Optional.empty();

@@ -1,13 +1,13 @@
 package dev.quorate.console.run;
 
-import dev.quorate.base.files.TextFile;
-import java.io.ByteArrayInputStream;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.TextFile;
 import dev.quorate.kernel.command.EndOfInputException;
 import dev.quorate.kernel.command.TerminalMode;
 import dev.quorate.kernel.output.RawText;
 import dev.quorate.kernel.output.Visible;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +23,7 @@ public final class StreamQuestions implements Questions {
     private final StatusRow status;
     private final Descriptors files;
     private boolean unseen;
-private boolean begun;
+    private boolean begun;
 
     /** @param terminal whether standard input is a terminal */
     public StreamQuestions(InputStream in, boolean terminal) {
@@ -127,17 +127,17 @@ private boolean begun;
                 next = in.read();
             }
             byte[] bytes = line.toByteArray();
-if (!begun && !terminal) {
-begun = true;
-if (isUtf16(bytes)) {
-line.write(next < 0 ? new byte[0] : new byte[] {'\n'});
-line.write(in.readNBytes(MAX_LINE_LENGTH));
-in = new ByteArrayInputStream(TextFile.asUtf8(line.toByteArray()));
-return read();
-}
-bytes = TextFile.asUtf8(bytes);
-}
-String text = RawText.of(bytes);
+            if (!begun && !terminal) {
+                begun = true;
+                if (isUtf16(bytes)) {
+                    line.write(next < 0 ? new byte[0] : new byte[] {'\n'});
+                    line.write(in.readNBytes(MAX_LINE_LENGTH));
+                    in = new ByteArrayInputStream(TextFile.asUtf8(line.toByteArray()));
+                    return read();
+                }
+                bytes = TextFile.asUtf8(bytes);
+            }
+            String text = RawText.of(bytes);
             return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
         } catch (IOException e) {
             throw OperatorException.of(ExitCode.IO, "cannot read standard input: " + e.getMessage());
@@ -145,11 +145,11 @@ String text = RawText.of(bytes);
     }
 
     /** Whether the first line has a byte order mark of UTF-16, or the zero byte of its first letter. Its lines cannot be read one by one. */
-private static boolean isUtf16(byte[] line) {
-return line.length > 1 && (line[0] == 0 || line[1] == 0 || (line[0] & line[1] & 0xfe) == 0xfe);
-}
+    private static boolean isUtf16(byte[] line) {
+        return line.length > 1 && (line[0] == 0 || line[1] == 0 || (line[0] & line[1] & 0xfe) == 0xfe);
+    }
 
-private static void refuseEndless(ByteArrayOutputStream line) {
+    private static void refuseEndless(ByteArrayOutputStream line) {
         if (line.size() > MAX_LINE_LENGTH) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

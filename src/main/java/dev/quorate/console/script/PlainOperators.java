@@ -1,11 +1,8 @@
 package dev.quorate.console.script;
 
 import dev.quorate.console.line.BindException;
-import dev.quorate.console.line.LinePart;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.Word;
-import dev.quorate.kernel.finding.Finding;
-import java.util.Optional;
 
 /** Finds shell operators that a line takes for something else than its author probably meant. */
 final class PlainOperators {
@@ -31,6 +28,4 @@ final class PlainOperators {
                     "remove it, or quote it if you mean the key range");
         }
     }
-
-    
 }

@@ -1,12 +1,10 @@
 package dev.quorate.console.script;
 
-import dev.quorate.kernel.command.Effect;
-import java.util.function.Supplier;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.console.condition.ClusterFacts;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.kernel.command.ChangeTarget;
+import dev.quorate.kernel.command.Effect;
 import dev.quorate.session.Session;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
@@ -15,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Keeps the statements of one script off other clusters than the one on which they were recorded, unless {@code --context} has chosen
@@ -48,8 +47,9 @@ final class ReplayGuard {
                 .map(first -> script.recordedOn().floorEntry(first.source().number()))
                 .map(Map.Entry::getValue)
                 .filter(recorded -> !isAt(recorded, session))
-.flatMap(recorded -> Optional.of(resolver.insteadOfDefault(session, recorded.name())).filter(own -> isAt(recorded, own)))
-.orElse(session);
+                .flatMap(recorded -> Optional.of(resolver.insteadOfDefault(session, recorded.name()))
+                        .filter(own -> isAt(recorded, own)))
+                .orElse(session);
     }
 
     /** The script has come to {@code statement}. */
@@ -89,30 +89,34 @@ final class ReplayGuard {
         RecordedCluster recorded = expected.get();
         Session session = sessions.current();
         if (!isAt(recorded, session)) {
-            throw refusal(recorded, RecordedCluster.of(session, Optional.empty()).place());
+            throw refusal(
+                    recorded, RecordedCluster.of(session, Optional.empty()).place());
         }
-        Optional<String> id = askMembers && recorded.id().isPresent() ? clusterId.get().map(Long::toHexString) : Optional.empty();
+        Optional<String> id =
+                askMembers && recorded.id().isPresent() ? clusterId.get().map(Long::toHexString) : Optional.empty();
         if (id.isPresent() && !id.equals(recorded.id())) {
-            throw refusal(recorded, "another cluster at the same address (ID %s instead of %s)".formatted(id.get(), recorded.id().orElseThrow()));
+            throw refusal(
+                    recorded,
+                    "another cluster at the same address (ID %s instead of %s)"
+                            .formatted(id.get(), recorded.id().orElseThrow()));
         }
         if (id.isPresent()) {
             expected = Optional.empty();
         }
     }
 
-    
-
     /** Two contexts can have the same addresses, as tunnels and StatefulSets do, so the one with the recorded name is meant if it exists. */
-private boolean isAt(RecordedCluster recorded, Session session) {
-Optional<List<String>> saved = resolver.addressesOf(recorded.name());
-if (saved.isPresent() && session.cluster().isPresent() && !session.shownName().equals(recorded.name())) {
-return false;
-}
-List<String> addresses = recorded.addresses().isEmpty() ? saved.orElse(List.of(recorded.name())) : recorded.addresses();
-return !Collections.disjoint(addresses, RecordedCluster.addresses(session));
-}
-
-    
+    private boolean isAt(RecordedCluster recorded, Session session) {
+        Optional<List<String>> saved = resolver.addressesOf(recorded.name());
+        if (saved.isPresent()
+                && session.cluster().isPresent()
+                && !session.shownName().equals(recorded.name())) {
+            return false;
+        }
+        List<String> addresses =
+                recorded.addresses().isEmpty() ? saved.orElse(List.of(recorded.name())) : recorded.addresses();
+        return !Collections.disjoint(addresses, RecordedCluster.addresses(session));
+    }
 
     /** A command that defaults to the cluster in use has that name as its target too, so the name must differ or be written. */
     private boolean namesCluster(ParsedCommand command) {
@@ -129,7 +133,9 @@ return !Collections.disjoint(addresses, RecordedCluster.addresses(session));
         return OperatorException.of(
                 ExitCode.INVALID_INPUT,
                 "this command was recorded on %s, but would run on %s".formatted(recorded.place(), actual),
-                (first ? "to choose the cluster, run the script with --context NAME (context list shows the names); " : "")
+                (first
+                                ? "to choose the cluster, run the script with --context NAME (context list shows the names); "
+                                : "")
                         + "to run it on any cluster, delete line %d of %s".formatted(line, script.name()));
     }
 }

@@ -1,9 +1,8 @@
 package dev.quorate.console.script;
 
-import java.util.NavigableMap;
 import dev.quorate.console.line.SourceText;
 import java.util.List;
-import java.util.Optional;
+import java.util.NavigableMap;
 
 /**
  * A script that has been read.

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +19,6 @@ final class ScriptFaults {
 
     private final Map<String, List<Finding>> byFile = new LinkedHashMap<>();
     private final Map<String, Set<Integer>> unreadable = new LinkedHashMap<>();
-    
 
     /** Adds errors that make a line unreadable. Further errors of that line would only be their consequences. */
     void addUnreadable(String file, List<Finding> found) {
@@ -34,8 +32,6 @@ final class ScriptFaults {
             byFile.computeIfAbsent(file, _ -> new ArrayList<>()).add(fault);
         }
     }
-
-    
 
     /** Whether line {@code number} of {@code file} has errors that make it unreadable. */
     boolean makeUnreadable(String file, int number) {

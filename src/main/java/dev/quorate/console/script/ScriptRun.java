@@ -1,14 +1,11 @@
 package dev.quorate.console.script;
 
-import dev.quorate.console.condition.Conditions;
-import dev.quorate.session.Session;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.BlockOutputStream;
+import dev.quorate.console.condition.Conditions;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.OpenVariable;
 import dev.quorate.console.line.ParsedCommand;
@@ -21,7 +18,10 @@ import dev.quorate.console.script.Statement.Reaction;
 import dev.quorate.console.script.Statement.Value;
 import dev.quorate.kernel.output.RawText;
 import dev.quorate.kernel.output.Surface;
+import dev.quorate.session.Session;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,9 +42,9 @@ final class ScriptRun {
     private final Streams streams;
     private final boolean echo;
     private final Steps steps;
-    
-/** One for the script, and one for each included file that is running. */
-private final Deque<ReplayGuard> guards = new ArrayDeque<>();
+
+    /** One for the script, and one for each included file that is running. */
+    private final Deque<ReplayGuard> guards = new ArrayDeque<>();
 
     private final CommandCounter tally = new CommandCounter();
     private final Map<String, String> variables = new HashMap<>();
@@ -65,7 +65,7 @@ private final Deque<ReplayGuard> guards = new ArrayDeque<>();
         this.streams = streams;
         this.echo = options.echo();
         this.steps = new Steps(options.step(), streams.questions());
-        
+
         variables.putAll(options.given());
         this.reaction = options.keepGoing() ? new Reaction.Continue() : new Reaction.Stop();
         setStatus(0);
@@ -90,7 +90,7 @@ private final Deque<ReplayGuard> guards = new ArrayDeque<>();
 
     private void run(Script script, List<Statement> block) {
         for (Statement statement : block) {
-guards.element().reach(statement);
+            guards.element().reach(statement);
             switch (statement) {
                 case Statement.Command command ->
                     attempt(script, command.source(), () -> command(command.source(), streams));
@@ -157,8 +157,8 @@ guards.element().reach(statement);
         } catch (BindException e) {
             runner.executor().report(e.asFailure().at("on-error"), streams);
         } catch (Interruption e) {
-throw failure;
-} catch (OperatorException e) {
+            throw failure;
+        } catch (OperatorException e) {
             runner.executor().report(e.at("on-error"), streams);
         } catch (LeaveException e) {
             runner.executor().report(failure, streams);
@@ -174,9 +174,9 @@ throw failure;
         }
         ParsedCommand bound = runner.lines().check(line.filled(variables));
         guards.forEach(guard -> guard.before(bound));
-Session before = runner.sessions().current();
-runner.executor().run(bound, to);
-guards.forEach(guard -> guard.after(bound, before));
+        Session before = runner.sessions().current();
+        runner.executor().run(bound, to);
+        guards.forEach(guard -> guard.after(bound, before));
         setStatus(0);
         return true;
     }
@@ -242,12 +242,12 @@ guards.forEach(guard -> guard.after(bound, before));
     }
 
     /** For a statement that may ask the cluster. */
-private Conditions conditions() {
-guards.forEach(guard -> guard.check(true));
-return runner.conditions();
-}
+    private Conditions conditions() {
+        guards.forEach(guard -> guard.check(true));
+        return runner.conditions();
+    }
 
-private void choice(Script script, Statement.If choice) {
+    private void choice(Script script, Statement.If choice) {
         attempt(script, choice.source(), () -> conditions().holds(filled(choice.condition())))
                 .ifPresent(holds -> run(script, holds ? choice.then() : choice.otherwise()));
     }
@@ -277,13 +277,13 @@ private void choice(Script script, Statement.If choice) {
 
     private void include(Script script, Statement.Include include) {
         guards.push(new ReplayGuard(include.script(), runner));
-try {
+        try {
             run(include.script(), include.script().statements());
         } catch (FailureException e) {
             throw e.at(script.place(include.source()));
-} finally {
-guards.pop();
-}
+        } finally {
+            guards.pop();
+        }
     }
 
     /** Collects what a line prints, as the value of a variable. */

@@ -1,9 +1,8 @@
 package dev.quorate.console.script;
 
-import dev.quorate.console.condition.SessionFacts;
-import java.util.function.Supplier;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.condition.Conditions;
+import dev.quorate.console.condition.SessionFacts;
 import dev.quorate.console.line.SafeText;
 import dev.quorate.console.line.ScriptFlags;
 import dev.quorate.console.run.CommandExecutor;
@@ -15,6 +14,7 @@ import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Runs scripts. The first failure ends the script and is reported with its line, unless {@code --keep-going} or
@@ -30,11 +30,26 @@ public record ScriptRunner(
         Sessions sessions,
         SessionResolver resolver,
         SafeText text,
-Supplier<Optional<Long>> clusterId) {
+        Supplier<Optional<Long>> clusterId) {
 
-    public ScriptRunner(CommandExecutor executor, CommandChecker lines, Conditions conditions, Sessions sessions, SessionResolver resolver, SafeText text) {
-this(executor, lines, conditions, sessions, resolver, text, () -> conditions.facts() instanceof SessionFacts facts ? RecordedCluster.askId(facts.connections()::client) : Optional.empty());
-}
+    public ScriptRunner(
+            CommandExecutor executor,
+            CommandChecker lines,
+            Conditions conditions,
+            Sessions sessions,
+            SessionResolver resolver,
+            SafeText text) {
+        this(
+                executor,
+                lines,
+                conditions,
+                sessions,
+                resolver,
+                text,
+                () -> conditions.facts() instanceof SessionFacts facts
+                        ? RecordedCluster.askId(facts.connections()::client)
+                        : Optional.empty());
+    }
 
     /**
      * @param keepGoing continues after a failed line; the script still fails at the end
@@ -63,11 +78,11 @@ this(executor, lines, conditions, sessions, resolver, text, () -> conditions.fac
         Session console = sessions.standing();
         boolean atPrompt = sessions.atPrompt();
         Session own = new ReplayGuard(script, this).start();
-if (!own.shownName().equals(sessions.current().shownName())) {
-streams.error().line("using %s, on which %s was recorded".formatted(own.shownName(), script.name()));
-}
-return sessions.script(resolver.forScript(own), () -> {
-Session first = sessions.standing();
+        if (!own.shownName().equals(sessions.current().shownName())) {
+            streams.error().line("using %s, on which %s was recorded".formatted(own.shownName(), script.name()));
+        }
+        return sessions.script(resolver.forScript(own), () -> {
+            Session first = sessions.standing();
             try {
                 new ScriptRun(this, options, streams).run(script);
                 return 0;

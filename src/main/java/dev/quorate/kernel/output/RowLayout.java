@@ -24,7 +24,7 @@ public final class RowLayout<T> {
             String field,
             Function<T, Optional<Tree>> value,
             String heading,
-            @Nullable Function<T, String> cell) {}
+            @Nullable Function<T, Cell> cell) {}
 
     private final List<Column<T>> columns;
 
@@ -63,9 +63,14 @@ public final class RowLayout<T> {
         return with(columns, new Column<>(name, value, name, null));
     }
 
-    /** A column that only the table has. */
+    /** A column of text that only the table has. */
     public RowLayout<T> cell(String heading, Function<T, String> text) {
-        return with(columns, new Column<>(heading, _ -> Optional.empty(), heading, text));
+        return valueCell(heading, text.andThen(Cell::of));
+    }
+
+    /** A column of any type that only the table has. */
+    public RowLayout<T> valueCell(String heading, Function<T, Cell> cell) {
+        return with(columns, new Column<>(heading, _ -> Optional.empty(), heading, cell));
     }
 
     /** Gives the last column a heading that differs from its field name. */
@@ -73,9 +78,17 @@ public final class RowLayout<T> {
         return withLast(heading, columns.getLast().cell());
     }
 
-    /** Shows {@code text} in the last column in place of its value. */
+    /** Shows {@code text} in the last column in place of its value. Programs still get a number, a flag or an absent value as such. */
     public RowLayout<T> shownAs(Function<T, String> text) {
-        return withLast(columns.getLast().heading(), text);
+        Column<T> last = columns.getLast();
+        return withLast(
+                last.heading(), row -> cell(text.apply(row), last.value().apply(row)));
+    }
+
+    private static Cell cell(String text, Optional<Tree> field) {
+        Tree value = field.orElseGet(Tree.Null::new);
+        boolean plain = value instanceof Tree.Number || value instanceof Tree.Bool || value instanceof Tree.Null;
+        return plain ? new Cell(text, value) : Cell.of(text);
     }
 
     /** Keeps the last column in the tree only. */
@@ -91,7 +104,7 @@ public final class RowLayout<T> {
     /** A table that is aligned to the left. */
     public Table table(Iterable<T> rows) {
         List<String> headings = new ArrayList<>();
-        List<Function<T, String>> cells = new ArrayList<>();
+        List<Function<T, Cell>> cells = new ArrayList<>();
         for (Column<T> column : columns) {
             if (column.cell() != null) {
                 headings.add(column.heading());
@@ -101,7 +114,9 @@ public final class RowLayout<T> {
         return Table.leftAligned(
                 headings,
                 new MappedRows<>(
-                        rows, row -> cells.stream().map(cell -> cell.apply(row)).toList()));
+                        rows,
+                        row -> Cells.row(
+                                cells.stream().map(cell -> cell.apply(row)).toList())));
     }
 
     private Tree object(T row) {
@@ -113,10 +128,10 @@ public final class RowLayout<T> {
     }
 
     private RowLayout<T> column(String name, Function<T, Tree> value, Function<T, String> cell) {
-        return with(columns, new Column<>(name, value.andThen(Optional::of), name, cell));
+        return optionalField(name, value.andThen(Optional::of)).shownAs(cell);
     }
 
-    private RowLayout<T> withLast(String heading, @Nullable Function<T, String> cell) {
+    private RowLayout<T> withLast(String heading, @Nullable Function<T, Cell> cell) {
         Column<T> last = columns.getLast();
         return with(columns.subList(0, columns.size() - 1), new Column<>(last.field(), last.value(), heading, cell));
     }

@@ -38,7 +38,7 @@ record RowRenderer(Table table, LineSink out, boolean continued) {
         table.rows().forEach(row -> out.line(markdownLine(row)));
     }
 
-    /** One object per row, whose values are the texts of the cells. */
+    /** One object per row, with the values of its cells. */
     void jsonLines(JsonRenderer json) {
         for (Tree row :
                 table.objects(heading -> heading.toLowerCase(Locale.ROOT).replace(' ', '_'))) {

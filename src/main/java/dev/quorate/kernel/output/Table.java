@@ -1,5 +1,6 @@
 package dev.quorate.kernel.output;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -10,7 +11,7 @@ import java.util.stream.IntStream;
  * width.
  *
  * @param columns the headings, in order; shown in capitals
- * @param rows iterated once; each is as long as {@code columns}
+ * @param rows iterated once; each is as long as {@code columns}. A row with a number, a flag or an absent value must be {@link Cells}
  * @param alignment of the cells; headings are centred
  * @param expendable columns that may be left out on a narrow terminal, the first one first
  */
@@ -55,13 +56,18 @@ public record Table(
         return new Table(capitals, rows, alignment, caption, expendable);
     }
 
-    /** One object for each row, with the cells as text. {@code fieldName} converts a heading to the name of its field. */
+    /** One object for each row, with the values of its cells. {@code fieldName} converts a heading to the name of its field. */
     public Iterable<Tree> objects(UnaryOperator<String> fieldName) {
-        List<String> names = columns.stream().map(fieldName).toList();
+        List<String> names = new ArrayList<>();
+        for (String column : columns) {
+            String name = fieldName.apply(column);
+            names.add(names.contains(name) ? name + "_2" : name);
+        }
         return new MappedRows<>(rows, row -> {
             Tree.Builder fields = Tree.fields();
-            for (int index = 0; index < row.size(); index++) {
-                fields.put(names.get(index), row.get(index));
+            List<Cell> cells = Cells.of(row);
+            for (int index = 0; index < cells.size(); index++) {
+                fields.put(names.get(index), cells.get(index).value());
             }
             return fields.build();
         });
@@ -83,7 +89,7 @@ public record Table(
                 expendable.stream().map(renamed).toList());
     }
 
-    /** The same table with other texts in {@code column}. */
+    /** The same table with other texts in {@code column}, for people only. */
     public Table withCells(String column, UnaryOperator<String> reworded) {
         int index = columns.indexOf(column);
         Iterable<List<String>> changed = new MappedRows<>(
@@ -111,10 +117,20 @@ public record Table(
 
     /** The same table without {@code column}. */
     public Table without(String column) {
-        UnaryOperator<List<String>> others = cells -> IntStream.range(0, cells.size())
+        List<Integer> others = IntStream.range(0, columns.size())
                 .filter(index -> !columns.get(index).equals(column))
-                .mapToObj(cells::get)
+                .boxed()
                 .toList();
-        return new Table(others.apply(columns), new MappedRows<>(rows, others), alignment, caption, expendable);
+        return select(others).withExpendable(expendable);
+    }
+
+    /** The same table with only the columns at {@code indexes}, none of which may be left out. */
+    public Table select(List<Integer> indexes) {
+        return new Table(
+                Cells.select(columns, indexes),
+                new MappedRows<>(rows, row -> Cells.select(row, indexes)),
+                alignment,
+                caption,
+                List.of());
     }
 }

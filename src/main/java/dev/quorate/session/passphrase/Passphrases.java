@@ -107,7 +107,10 @@ public final class Passphrases {
     }
 
     private Optional<Passphrase> given(Invocation invocation) {
-        return SecretFlags.PASSPHRASE.file(invocation).map(SecretFile::passphrase)
-.or(() -> SecretFlags.PASSPHRASE.of(invocation, environment).map(given -> Passphrase.of(given.secret())));
+        return SecretFlags.PASSPHRASE
+                .file(invocation)
+                .map(SecretFile::passphrase)
+                .or(() ->
+                        SecretFlags.PASSPHRASE.of(invocation, environment).map(given -> Passphrase.of(given.secret())));
     }
 }

@@ -50,7 +50,8 @@ public final class SecretFile {
         if (line.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    "the %s file %s %s".formatted(what, path, text.isEmpty() ? "is empty" : "begins with an empty line"),
+                    "the %s file %s %s"
+                            .formatted(what, path, text.isEmpty() ? "is empty" : "begins with an empty line"),
                     "write the %s on the first line of the file".formatted(what));
         }
         if (line.length() == text.length() && bytes.length == MAX_LENGTH) {

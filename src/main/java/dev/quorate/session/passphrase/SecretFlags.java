@@ -32,11 +32,12 @@ record SecretFlags(String what, Flag<Optional<Path>> file, Flag<Optional<String>
                     "specify only the flag that provides the " + what);
         }
         return values.get(file);
-}
+    }
 
-/** Empty if neither flag is given. */
-Optional<Given> of(Values values, Map<String, String> environment) {
-return file(values).map(path -> new Given(SecretFile.firstLine(what, path), path.toString()))
+    /** Empty if neither flag is given. */
+    Optional<Given> of(Values values, Map<String, String> environment) {
+        return file(values)
+                .map(path -> new Given(SecretFile.firstLine(what, path), path.toString()))
                 .or(() -> values.get(variable)
                         .map(name -> new Given(valueOf(name, environment), "the variable " + name)));
     }

@@ -3,6 +3,8 @@ package dev.quorate.session.view;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.format.kubernetes.KubeValue;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.HexDump;
 import dev.quorate.kernel.output.IndentedJson;
@@ -80,13 +82,13 @@ public final class KeyValueView {
 
     /** The cells under {@link #COLUMNS}. */
     public static List<String> row(KeyValue keyValue, boolean hex) {
-        return List.of(
-                keyCell(keyValue.key(), hex),
-                cell(keyValue.value(), hex),
-                Long.toString(keyValue.version()),
-                Long.toString(keyValue.createRevision()),
-                Long.toString(keyValue.modRevision()),
-                Long.toHexString(keyValue.lease()));
+        return new Cells()
+                .text(keyCell(keyValue.key(), hex))
+                .text(cell(keyValue.value(), hex))
+                .number(keyValue.version())
+                .number(keyValue.createRevision())
+                .number(keyValue.modRevision())
+                .cell(keyValue.lease() == 0 ? Cell.NONE.shownAs("0") : Cell.of(Long.toHexString(keyValue.lease())));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.quorate.session.view;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.RangePages;
 import dev.quorate.adapter.etcd.RangeResponse;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.HexDump;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.MappedRows;
@@ -51,7 +52,7 @@ public record RangeView(RangePages range, Lines lines, boolean hex, boolean dump
     @Override
     public Table table() {
         if (lines == Lines.COUNT) {
-            return Table.leftAligned(List.of("count"), List.of(List.of(Long.toString(range.count()))));
+            return Table.leftAligned(List.of("count"), List.of(new Cells().number(range.count())));
         }
         return Table.leftAligned(
                 KeyValueView.COLUMNS, new MappedRows<>(range.keyValues(), keyValue -> KeyValueView.row(keyValue, hex)));

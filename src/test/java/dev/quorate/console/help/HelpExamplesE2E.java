@@ -3,9 +3,13 @@ package dev.quorate.console.help;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Catalogs;
+import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.CommandCatalog;
+import dev.quorate.console.line.Lexer;
+import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.feature.practice.sandbox.SandboxProcesses;
 import dev.quorate.format.kubernetes.KubeSamples;
+import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.SandboxTurn;
@@ -15,6 +19,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -36,6 +42,14 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(SandboxTurn.class)
 class HelpExamplesE2E {
+
+    /** A field that looks like a number, a size, a duration, a flag or a dash. Values of keys and settings, IDs and versions are text. */
+    private static final Pattern VALUE_AS_TEXT = Pattern.compile(
+            "\"(?!(value|before|after|id|lease|serial|hash|etcdctl|api|\\w+_version)\")\\w+\":\"(-|true|false|yes|no|-?[\\d,]+(\\.\\d+)? ?(%|[kMG]?B|[mµ]?s|d|days)?)\"");
+
+    /** Commands that change only local files or the session, and would fail a second time. */
+    private static final Pattern ONCE = Pattern.compile(
+            "context (save|delete)|pki (issue|request|renew|revoke)|cluster (init|export)|snapshot (save|restore|prune|drill)|kv export|recover collect|use|unlock|(un)?protect");
 
     @TempDir
     private static Path home;
@@ -95,11 +109,12 @@ class HelpExamplesE2E {
         assertThat(state()).containsExactlyElementsOf(before);
     }
 
+    /** Each example that only reads is also run with {@code -w jsonl}, so that a new table cannot give programs its numbers as text. */
     @Test
     @Order(3)
     void examplesRun() throws Exception {
         String script = ExampleScript.RUN.text(
-                catalog, example -> example.startsWith("cluster init") ? example : local(example));
+                catalog, example -> withRows(example.startsWith("cluster init") ? example : local(example)));
 
         BuiltProgram.Result result = run(script.replace("694d77aa9e38260f", "$lease"));
 
@@ -107,6 +122,21 @@ class HelpExamplesE2E {
                 .as(result.error())
                 .isEmpty();
         assertThat(result.status()).isZero();
+        List<String> rows = Files.readAllLines(home.resolve("rows.jsonl"));
+        assertThat(rows).anyMatch(row -> row.contains("\"is_learner\":false")).hasSizeGreaterThan(100);
+        assertThat(rows.stream().filter(VALUE_AS_TEXT.asPredicate())).isEmpty();
+    }
+
+    private static String withRows(String example) {
+        Optional<ParsedCommand> plain = Optional.of(example)
+                .filter(text -> !text.matches(".*( -w|[|<>$]|--live).*"))
+                .map(text ->
+                        new Binder(catalog).bindOrFail(Lexer.lex(text).lines().getFirst()));
+        boolean repeatable = plain.filter(parsed -> parsed.command().effect() == Effect.READS
+                        && parsed.command().repeatable()
+                        && !ONCE.matcher(example).lookingAt())
+                .isPresent();
+        return repeatable ? "-w jsonl " + example + " >> rows.jsonl\n" + example : example;
     }
 
     /** The example with the names, addresses, paths and revisions of this test. */

@@ -22,7 +22,6 @@ class OldSpellingsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                
                 "ls              | in quorate, the command for ls is \"get --prefix --keys-only\"",
                 "ls /a           | in quorate, the command for ls is \"get --prefix --keys-only\"",
                 "cluster-health  | in quorate, the command for cluster-health is \"endpoint health --cluster\"",
@@ -47,9 +46,9 @@ class OldSpellingsTest {
             delimiter = '|',
             value = {
                 "rm a b          | to delete a key, run del KEY; with two keys, del deletes the range between them",
-"delete k        | to delete a key, run del KEY; with two keys, del deletes the range between them",
-"mk k v          | to create a key only if it does not exist, run txn --compare 'create(\"KEY\") = \"0\"' --then 'put KEY VALUE'; put KEY VALUE also overwrites",
-"mkdir /a        | etcd has no directories; create the keys directly with put",
+                "delete k        | to delete a key, run del KEY; with two keys, del deletes the range between them",
+                "mk k v          | to create a key only if it does not exist, run txn --compare 'create(\"KEY\") = \"0\"' --then 'put KEY VALUE'; put KEY VALUE also overwrites",
+                "mkdir /a        | etcd has no directories; create the keys directly with put",
                 "rmdir /a        | etcd has no directories; to delete all keys with a prefix, run del"
                         + " PREFIX --prefix",
                 "setdir /a       | etcd has no directories; create the keys directly with put",

@@ -8,11 +8,11 @@ import java.util.Optional;
 public record FakeValues(List<Member> members) implements ClusterValues {
 
     @Override
-public Optional<Long> clusterId() {
-return Optional.of(0xc1dL);
-}
+    public Optional<Long> clusterId() {
+        return Optional.of(0xc1dL);
+    }
 
-@Override
+    @Override
     public Optional<Long> revision() {
         return Optional.empty();
     }

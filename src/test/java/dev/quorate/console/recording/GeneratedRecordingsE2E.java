@@ -55,12 +55,12 @@ class GeneratedRecordingsE2E {
             Path file = home.resolve("session.qs");
             BuiltProgram.Result replay = quorate.script(
                     "\"$QUORATE\" connect \"$OTHER\" --save other \"$2\" \"$3\" && \"$QUORATE\" run \"$@\" --context other",
-                    Map.of("SECRET_1", "typed-in", "OTHER", etcd.endpoints().getFirst().text()),
-                    List.of(
-                            file.toString(),
-                            
-                            "--dial-timeout=30s",
-                            "--command-timeout=60s"));
+                    Map.of(
+                            "SECRET_1",
+                            "typed-in",
+                            "OTHER",
+                            etcd.endpoints().getFirst().text()),
+                    List.of(file.toString(), "--dial-timeout=30s", "--command-timeout=60s"));
 
             assertThat(replay.status())
                     .as("%s%s", Files.readString(file), replay.error())

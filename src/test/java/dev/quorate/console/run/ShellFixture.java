@@ -1,6 +1,5 @@
 package dev.quorate.console.run;
 
-import java.util.Optional;
 import dev.quorate.console.condition.ConditionCommands;
 import dev.quorate.console.condition.Conditions;
 import dev.quorate.console.condition.FakeFacts;
@@ -28,6 +27,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The shell in memory, on {@link Commands} and whatever a test adds. */
 public final class ShellFixture {
@@ -35,7 +35,7 @@ public final class ShellFixture {
     public final Commands commands = new Commands();
     public final FakeFacts facts = new FakeFacts();
     public Optional<Long> clusterId = Optional.of(0xc1dL);
-public final Sessions sessions;
+    public final Sessions sessions;
     final SessionResolver resolver;
     final Binder binder;
     final CommandExecutor executor;
@@ -47,10 +47,10 @@ public final Sessions sessions;
     private final Path audit;
 
     public ShellFixture(Path home, CommandSpec... more) {
-this(home, Map.of(), more);
-}
+        this(home, Map.of(), more);
+    }
 
-public ShellFixture(Path home, Map<String, String> environment, CommandSpec... more) {
+    public ShellFixture(Path home, Map<String, String> environment, CommandSpec... more) {
         StateDirectory quorateHome = new StateDirectory(home);
         contexts = new ContextStore(quorateHome);
         resolver = new SessionResolver(environment, contexts);

@@ -1,8 +1,5 @@
 package dev.quorate.console.run;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.charset.Charset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,8 +7,11 @@ import dev.quorate.kernel.command.EndOfInputException;
 import dev.quorate.kernel.output.RawText;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StreamQuestionsTest {
 
@@ -35,17 +35,17 @@ class StreamQuestionsTest {
     }
 
     @ParameterizedTest
-@CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false", "UTF-16BE, false"})
-void secretsAreTheSameInEachEncoding(Charset charset, boolean marked) {
-byte[] bytes = ((marked ? "\ufeff" : "") + "password\u4e0a\r\nsecond\r\n").getBytes(charset);
-StreamQuestions questions = new StreamQuestions(new ByteArrayInputStream(bytes), false);
+    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false", "UTF-16BE, false"})
+    void secretsAreTheSameInEachEncoding(Charset charset, boolean marked) {
+        byte[] bytes = ((marked ? "\ufeff" : "") + "password\u4e0a\r\nsecond\r\n").getBytes(charset);
+        StreamQuestions questions = new StreamQuestions(new ByteArrayInputStream(bytes), false);
 
-assertThat(new String(questions.readSecret(""))).isEqualTo("password\u4e0a");
-assertThat(new String(questions.readSecret(""))).isEqualTo("second");
-}
+        assertThat(new String(questions.readSecret(""))).isEqualTo("password\u4e0a");
+        assertThat(new String(questions.readSecret(""))).isEqualTo("second");
+    }
 
-@Test
-void takesALineForEachAnswer() {
+    @Test
+    void takesALineForEachAnswer() {
         StreamQuestions questions =
                 new StreamQuestions(new ByteArrayInputStream("one\r\ntwo".getBytes(StandardCharsets.US_ASCII)), false);
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.console.run.FakeStreams;
 import dev.quorate.console.run.ShellFixture;
+import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.CommandSpec;
-import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.session.Context;
 import dev.quorate.session.ContextStore;
@@ -131,7 +131,15 @@ class ReplayTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"gone", "gone (g:2379)", "g:2379", "g:2379 (g:2379, ID c1d)", "prod (elsewhere:2379, ID c1d)", "prod (p:2379, ID 7)"})
+    @ValueSource(
+            strings = {
+                "gone",
+                "gone (g:2379)",
+                "g:2379",
+                "g:2379 (g:2379, ID c1d)",
+                "prod (elsewhere:2379, ID c1d)",
+                "prod (p:2379, ID 7)"
+            })
     void stopsIfItsClusterIsNotKnownUnderThatName(String cluster) throws IOException {
         stops(on(cluster) + "write", "--yes");
     }
@@ -144,15 +152,15 @@ class ReplayTest {
     }
 
     @Test
-void twoContextsWithTheSameAddressAreNotTheSame() throws IOException {
-save("staging", "p:2379");
-environment = Map.of("QUORATE_CLUSTER", "staging");
+    void twoContextsWithTheSameAddressAreNotTheSame() throws IOException {
+        save("staging", "p:2379");
+        environment = Map.of("QUORATE_CLUSTER", "staging");
 
-stops(on("prod") + "write", "");
-}
+        stops(on("prod") + "write", "");
+    }
 
-@Test
-void anIncludedRecordingDoesNotMoveItsScript() throws IOException {
+    @Test
+    void anIncludedRecordingDoesNotMoveItsScript() throws IOException {
         Files.writeString(home.resolve("b.q"), PROD + "write");
 
         stops("include b.q\nwrite", "");
@@ -160,7 +168,8 @@ void anIncludedRecordingDoesNotMoveItsScript() throws IOException {
 
     @Test
     void eachSwitchIsChecked() throws IOException {
-        String script = PROD + "write\nuse staging\n" + on("staging (s:2379)") + "write\nuse prod\n" + on("prod (old:2379)") + "write";
+        String script = PROD + "write\nuse staging\n" + on("staging (s:2379)") + "write\nuse prod\n"
+                + on("prod (old:2379)") + "write";
 
         assertThat(run(script, "")).isEqualTo(3);
 

@@ -104,13 +104,24 @@ class ScriptSyntaxTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"put k a>FILE, 8", "put k >FILE, 7", "put k a>>FILE, 8", "put k a|cat, 8", "del a>FILE, 6", "del a|cat, 6", "get k>FILE, 6", "say --password a>FILE, 17"})
-void refusesAnOperatorThatMayBePartOfAnArgument(String line, int column) throws IOException {
+    @CsvSource({
+        "put k a>FILE, 8",
+        "put k >FILE, 7",
+        "put k a>>FILE, 8",
+        "put k a|cat, 8",
+        "del a>FILE, 6",
+        "del a|cat, 6",
+        "get k>FILE, 6",
+        "say --password a>FILE, 17"
+    })
+    void refusesAnOperatorThatMayBePartOfAnArgument(String line, int column) throws IOException {
         Outcome outcome = run(line.replace("FILE", home.resolve("out").toString()), "");
 
         assertThat(outcome.status()).isEqualTo(128);
-assertThat(streams.error().getFirst()).startsWith(home.resolve("a.q") + ":1:" + column + ": ").contains("quote the whole argument");
-assertThat(home.resolve("out")).doesNotExist();
+        assertThat(streams.error().getFirst())
+                .startsWith(home.resolve("a.q") + ":1:" + column + ": ")
+                .contains("quote the whole argument");
+        assertThat(home.resolve("out")).doesNotExist();
     }
 
     @ParameterizedTest

@@ -188,7 +188,8 @@ final class FakeConsole {
                         conditions,
                         sessions,
                         new SessionResolver(Map.of(), new ContextStore(StateDirectory.of(System.getenv()))),
-                        text, Optional::empty),
+                        text,
+                        Optional::empty),
                 Map.of());
     }
 

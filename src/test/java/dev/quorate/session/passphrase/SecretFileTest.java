@@ -24,7 +24,8 @@ class SecretFileTest {
     private Path directory;
 
     private Path saved(Charset charset, boolean marked) throws IOException {
-        return Files.writeString(directory.resolve("secret"), (marked ? "\ufeff" : "") + "s\u00e9same\r\nnote\r\n", charset);
+        return Files.writeString(
+                directory.resolve("secret"), (marked ? "\ufeff" : "") + "s\u00e9same\r\nnote\r\n", charset);
     }
 
     @ParameterizedTest
@@ -53,8 +54,11 @@ class SecretFileTest {
         PrivateKey key = KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate();
         Path keyFile = Files.write(
                 directory.resolve("ca.key"),
-                EncryptedKeys.encrypt(key, Passphrase.of(undecoded.toCharArray())).bytes());
+                EncryptedKeys.encrypt(key, Passphrase.of(undecoded.toCharArray()))
+                        .bytes());
 
-        assertThat(PemFiles.key(keyFile, _ -> SecretFile.passphrase(file).copy()).getEncoded()).isEqualTo(key.getEncoded());
+        assertThat(PemFiles.key(keyFile, _ -> SecretFile.passphrase(file).copy())
+                        .getEncoded())
+                .isEqualTo(key.getEncoded());
     }
 }

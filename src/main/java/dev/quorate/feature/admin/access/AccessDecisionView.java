@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.access;
 
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
@@ -32,8 +34,12 @@ record AccessDecisionView(AccessDecision decision) implements View {
         AccessQuery query = decision.query();
         return Table.leftAligned(
                 List.of("allowed", "user", "right", "keys", "by"),
-                List.of(List.of(
-                        answer(), query.user(), query.right().verb(), PermissionText.cell(query.keys()), grounds())));
+                List.of(new Cells()
+                        .cell(Cell.of(decision.allowed()).shownAs(answer()))
+                        .text(query.user())
+                        .text(query.right().verb())
+                        .text(PermissionText.cell(query.keys()))
+                        .text(grounds())));
     }
 
     @Override

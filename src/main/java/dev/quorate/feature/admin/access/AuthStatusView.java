@@ -1,6 +1,7 @@
 package dev.quorate.feature.admin.access;
 
 import dev.quorate.adapter.etcd.Access.AuthStatus;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.ProtobufMessage;
 import dev.quorate.kernel.output.Table;
@@ -24,7 +25,9 @@ record AuthStatusView(AuthStatus status) implements View {
     public Table table() {
         return Table.leftAligned(
                 List.of("authentication", "auth revision"),
-                List.of(List.of(status.enabled() ? "enabled" : "disabled", Long.toUnsignedString(status.revision()))));
+                List.of(new Cells()
+                        .text(status.enabled() ? "enabled" : "disabled")
+                        .number(status.revision())));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
@@ -23,14 +24,14 @@ final class ClusterList {
         for (String name : files.names()) {
             ClusterDocument document = ClusterFile.read(files.of(name));
             ClusterSpec spec = document.faulty();
-            rows.add(List.of(
-                    name,
-                    Integer.toString(spec.members().size()),
-                    spec.etcd().version().toString(),
-                    String.join(
-                            " ", spec.members().stream().map(NodeSpec::address).toList()),
-                    Integer.toString(document.faults().size()),
-                    document.file().toString()));
+            rows.add(new Cells()
+                    .text(name)
+                    .number(spec.members().size())
+                    .text(spec.etcd().version().toString())
+                    .text(String.join(
+                            " ", spec.members().stream().map(NodeSpec::address).toList()))
+                    .number(document.faults().size())
+                    .text(document.file().toString()));
         }
         return new RowsView(
                 COLUMNS,

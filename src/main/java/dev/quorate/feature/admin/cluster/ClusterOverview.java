@@ -1,6 +1,8 @@
 package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
@@ -18,24 +20,24 @@ final class ClusterOverview {
     static RowsView of(ClusterSpec spec) {
         MemberUrls urls = new MemberUrls(spec);
         List<List<String>> rows = spec.members().stream()
-                .map(member -> List.of(
-                        member.name(),
-                        urls.advertiseClients(member),
-                        urls.advertisePeers(member),
-                        way(spec, member),
-                        member.zone().orElse("-")))
+                .<List<String>>map(member -> new Cells()
+                        .text(member.name())
+                        .text(urls.advertiseClients(member))
+                        .text(urls.advertisePeers(member))
+                        .cell(way(spec, member))
+                        .cell(Cell.orNone(member.zone().map(Cell::of), "-")))
                 .toList();
         return new RowsView(COLUMNS, rows, caption(spec));
     }
 
-    private static String way(ClusterSpec spec, NodeSpec member) {
+    private static Cell way(ClusterSpec spec, NodeSpec member) {
         if (!MemberRuntime.of(spec).site().hasSshHosts()) {
-            return "-";
+            return Cell.NONE.shownAs("-");
         }
         SshSpec ssh = spec.sshTo(member);
         String user = ssh.user().map(name -> name + "@").orElse("");
         String port = ssh.port().isPresent() ? ":" + ssh.port().getAsInt() : "";
-        return user + member.sshHost() + port;
+        return Cell.of(user + member.sshHost() + port);
     }
 
     private static String caption(ClusterSpec spec) {

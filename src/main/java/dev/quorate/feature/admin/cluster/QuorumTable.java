@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.cluster;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.Cells;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -32,9 +33,6 @@ final class QuorumTable {
     }
 
     private static List<String> row(Quorum votes) {
-        return List.of(
-                Integer.toString(votes.voters()),
-                Integer.toString(votes.needed()),
-                Integer.toString(votes.toleranceAtBest()));
+        return new Cells().number(votes.voters()).number(votes.needed()).number(votes.toleranceAtBest());
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A table of plain text.
+ * A table, whose rows are also its objects in JSON.
  *
  * @param columns the headings, which are also used as field names
  * @param caption text below the table; may be empty
@@ -27,18 +27,7 @@ record RowsView(List<String> columns, List<List<String>> rows, String caption, M
 
     @Override
     public Tree tree() {
-        return Tree.array(rows.stream().map(this::tree).toList());
-    }
-
-    private Tree tree(List<String> row) {
-        Tree.Builder fields = Tree.fields();
-        for (int column = 0; column < columns.size(); column++) {
-            String cell = row.get(column);
-            fields.put(
-                    columns.get(column).replace(' ', '_'),
-                    cell.matches("\\d{1,9}") ? Tree.of(Long.parseLong(cell)) : Tree.of(cell));
-        }
-        return fields.build();
+        return Tree.array(table().objects(heading -> heading.replace(' ', '_')));
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.quorate.feature.admin.context;
 
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
@@ -30,12 +32,12 @@ record Connected(ClusterState state, Optional<String> savedAs, Optional<String> 
         Quorum votes = state.votes();
         return new Listing(
                 List.of("cluster", "members", "version", "leader", "quorum"),
-                List.of(List.of(
-                        savedAs.orElseGet(() -> Long.toHexString(state.clusterId())),
-                        votes.healthy() + " of " + votes.voters() + " healthy",
-                        "etcd " + versions(),
-                        "leader " + state.leader().map(MemberState::name).orElse("none"),
-                        state.quorum() ? "quorum" : "NO QUORUM")));
+                List.of(new Cells()
+                        .text(savedAs.orElseGet(() -> Long.toHexString(state.clusterId())))
+                        .text(votes.healthy() + " of " + votes.voters() + " healthy")
+                        .text("etcd " + versions())
+                        .text("leader " + state.leader().map(MemberState::name).orElse("none"))
+                        .cell(Cell.of(state.quorum()).shownAs(state.quorum() ? "quorum" : "NO QUORUM"))));
     }
 
     private String versions() {

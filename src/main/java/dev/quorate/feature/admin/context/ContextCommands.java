@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.context;
 
-import dev.quorate.kernel.output.Cells;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ContextGuard;
@@ -15,6 +14,7 @@ import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.session.ClusterContexts;
 import dev.quorate.session.Context;
 import dev.quorate.session.ContextStore;

@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.context;
 
+import dev.quorate.kernel.output.Cell;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.RowLayout;
@@ -32,7 +33,7 @@ record ContextList(List<Context> rows, Optional<String> inUse, Set<String> guard
     @Override
     public RowLayout<Context> columns() {
         return new RowLayout<Context>()
-                .cell("current", context -> isInUse(context) ? "*" : "")
+                .valueCell("current", context -> Cell.of(isInUse(context)).shownAs(isInUse(context) ? "*" : ""))
                 .text("name", Context::name)
                 .flag("current", this::isInUse)
                 .notInTable()

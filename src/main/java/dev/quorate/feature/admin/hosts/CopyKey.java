@@ -71,8 +71,8 @@ record CopyKey(SshHosts connections, Function<SshSettings, Host> audited, Invoca
             return new RowLayout<Copied>()
                     .text("host", Copied::host)
                     .flag("added", Copied::added)
-                    .headed("key")
-                    .shownAs(Copied::state);
+                    .notInTable()
+                    .cell("key", Copied::state);
         }
 
         @Override

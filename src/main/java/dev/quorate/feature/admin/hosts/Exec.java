@@ -13,6 +13,7 @@ import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.OutputFormat;
@@ -178,10 +179,10 @@ record Exec(Function<SshSettings, Host> connections, Invocation invocation) {
             return Table.leftAligned(
                     List.of("hosts", "status", "output"),
                     groups().entrySet().stream()
-                            .map(group -> List.of(
-                                    String.join(",", group.getValue()),
-                                    Integer.toString(group.getKey().status()),
-                                    group.getKey().output().strip()))
+                            .<List<String>>map(group -> new Cells()
+                                    .text(String.join(",", group.getValue()))
+                                    .number(group.getKey().status())
+                                    .text(group.getKey().output().strip()))
                             .toList());
         }
 

@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.maintenance;
 
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
@@ -40,7 +42,11 @@ record EndpointHealthView(List<EndpointHealth> checked, Compat compat) implement
     }
 
     private static List<String> row(EndpointHealth health) {
-        return List.of(health.endpoint().text(), Boolean.toString(!health.bad()), health.tookText(), health.error());
+        return new Cells()
+                .text(health.endpoint().text())
+                .flag(!health.bad())
+                .cell(Cell.duration(health.took(), health.tookText()))
+                .text(health.error());
     }
 
     @Override

@@ -4,8 +4,9 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EndpointStatus.DowngradeInfo;
 import dev.quorate.adapter.etcd.EndpointStatus.Storage;
-import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.Caption;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.FoldedView;
 import dev.quorate.kernel.output.GoText;
@@ -29,41 +30,41 @@ record EndpointStatusView(List<Reply<EndpointStatus>> replies, Compat compat) im
 
     /** The columns in the order of {@link #row}, with those that etcdctl 3.6 added marked. */
     private enum Column {
-        ENDPOINT("endpoint", (endpoint, _) -> endpoint.text()),
-        ID("ID", (_, status) -> Long.toHexString(status.header().memberId())),
-        VERSION("version", (_, status) -> status.version()),
-        STORAGE_VERSION("storage version", true, (_, status) -> status.storage().version()),
-        DB_SIZE("db size", (_, status) -> ByteSize.text(status.dbSize())),
-        IN_USE("in use", true, (_, status) -> ByteSize.text(status.dbSizeInUse())),
+        ENDPOINT("endpoint", (endpoint, _) -> Cell.of(endpoint.text())),
+        ID("ID", (_, status) -> Cell.of(Long.toHexString(status.header().memberId()))),
+        VERSION("version", (_, status) -> Cell.of(status.version())),
+        STORAGE_VERSION(
+                "storage version", true, (_, status) -> Cell.of(status.storage().version())),
+        DB_SIZE("db size", (_, status) -> Cell.size(status.dbSize())),
+        IN_USE("in use", true, (_, status) -> Cell.size(status.dbSizeInUse())),
         NOT_IN_USE("percentage not in use", true, (_, status) -> notInUse(status)),
-        QUOTA("quota", true, (_, status) -> ByteSize.text(status.storage().quota())),
+        QUOTA("quota", true, (_, status) -> Cell.size(status.storage().quota())),
         LEADER(
                 "is leader",
-                (_, status) ->
-                        Boolean.toString(status.leader() == status.header().memberId())),
-        LEARNER("is learner", (_, status) -> Boolean.toString(status.learner())),
-        TERM("raft term", (_, status) -> Long.toUnsignedString(status.raftTerm())),
-        INDEX("raft index", (_, status) -> Long.toUnsignedString(status.raftIndex())),
-        APPLIED("raft applied index", (_, status) -> Long.toUnsignedString(status.raftAppliedIndex())),
-        ERRORS("errors", (_, status) -> String.join(", ", status.errors())),
+                (_, status) -> Cell.of(status.leader() == status.header().memberId())),
+        LEARNER("is learner", (_, status) -> Cell.of(status.learner())),
+        TERM("raft term", (_, status) -> unsigned(status.raftTerm())),
+        INDEX("raft index", (_, status) -> unsigned(status.raftIndex())),
+        APPLIED("raft applied index", (_, status) -> unsigned(status.raftAppliedIndex())),
+        ERRORS("errors", (_, status) -> Cell.of(String.join(", ", status.errors()))),
         DOWNGRADE_TARGET(
                 "downgrade target version",
                 true,
-                (_, status) -> downgrade(status).target()),
+                (_, status) -> Cell.of(downgrade(status).target())),
         DOWNGRADE_ENABLED(
                 "downgrade enabled",
                 true,
-                (_, status) -> Boolean.toString(downgrade(status).enabled()));
+                (_, status) -> Cell.of(downgrade(status).enabled()));
 
         private final String title;
         private final boolean since36;
-        private final BiFunction<Endpoint, EndpointStatus, String> cell;
+        private final BiFunction<Endpoint, EndpointStatus, Cell> cell;
 
-        Column(String title, BiFunction<Endpoint, EndpointStatus, String> cell) {
+        Column(String title, BiFunction<Endpoint, EndpointStatus, Cell> cell) {
             this(title, false, cell);
         }
 
-        Column(String title, boolean since36, BiFunction<Endpoint, EndpointStatus, String> cell) {
+        Column(String title, boolean since36, BiFunction<Endpoint, EndpointStatus, Cell> cell) {
             this.title = title;
             this.since36 = since36;
             this.cell = cell;
@@ -139,7 +140,7 @@ record EndpointStatusView(List<Reply<EndpointStatus>> replies, Compat compat) im
     private List<String> expendable() {
         Stream<Column> unused = Stream.of(
                         Column.DOWNGRADE_TARGET, Column.DOWNGRADE_ENABLED, Column.ERRORS, Column.LEARNER)
-                .filter(column -> Set.of("", "false").containsAll(answered(column.cell)));
+                .filter(column -> Set.of("", "false").containsAll(answered(column.cell.andThen(Cell::text))));
         Stream<Column> routine = Stream.of(
                 Column.STORAGE_VERSION,
                 Column.NOT_IN_USE,
@@ -171,14 +172,19 @@ record EndpointStatusView(List<Reply<EndpointStatus>> replies, Compat compat) im
     }
 
     private List<String> row(Endpoint endpoint, EndpointStatus status) {
-        return columns().stream()
+        return Cells.row(columns().stream()
                 .map(column -> column.cell.apply(endpoint, status))
-                .toList();
+                .toList());
+    }
+
+    private static Cell unsigned(long number) {
+        return new Cell(Long.toUnsignedString(number), Tree.ofUnsigned(number));
     }
 
     /** As a whole percentage, rounded as in etcdctl. */
-    private static String notInUse(EndpointStatus status) {
-        return status.dbSize() == 0 ? "0%" : 100 - status.dbSizeInUse() * 100 / status.dbSize() + "%";
+    private static Cell notInUse(EndpointStatus status) {
+        long percent = status.dbSize() == 0 ? 0 : 100 - status.dbSizeInUse() * 100 / status.dbSize();
+        return Cell.of(percent).shownAs(percent + "%");
     }
 
     private static DowngradeInfo downgrade(EndpointStatus status) {

@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.maintenance;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.HashKv;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
@@ -76,10 +77,8 @@ record HashKvView(List<Reply<HashKv>> replies, Compat compat) implements View {
     }
 
     private List<String> row(Endpoint endpoint, HashKv hash) {
-        String hashed = Integer.toUnsignedString(hash.hash());
-        return showsRevision()
-                ? List.of(endpoint.text(), hashed, Long.toString(hash.hashRevision()))
-                : List.of(endpoint.text(), hashed);
+        Cells row = new Cells().text(endpoint.text()).number(Integer.toUnsignedLong(hash.hash()));
+        return showsRevision() ? row.number(hash.hashRevision()) : row;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.member;
 
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.MemberList;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.ProtobufMessage;
@@ -56,13 +57,13 @@ final class MemberText {
     }
 
     static List<String> row(Member member) {
-        return List.of(
-                member.hexId(),
-                member.started() ? "started" : "unstarted",
-                member.name(),
-                String.join(",", member.peerUrls()),
-                String.join(",", member.clientUrls()),
-                Boolean.toString(member.learner()));
+        return new Cells()
+                .text(member.hexId())
+                .text(member.started() ? "started" : "unstarted")
+                .text(member.name())
+                .text(String.join(",", member.peerUrls()))
+                .text(String.join(",", member.clientUrls()))
+                .flag(member.learner());
     }
 
     static void fields(Member member, LineSink out) {

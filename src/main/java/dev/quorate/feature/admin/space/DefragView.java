@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.space;
 
 import dev.quorate.base.time.GoDuration;
 import dev.quorate.feature.admin.space.Defragmented.Result;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
@@ -34,9 +35,9 @@ record DefragView(Defragmented done) implements View {
         return new Table(
                 List.of("endpoint", "defragmented"),
                 done.results().stream()
-                        .map(result -> List.of(
-                                result.endpoint().text(),
-                                Boolean.toString(result.failure().isEmpty())))
+                        .<List<String>>map(result -> new Cells()
+                                .text(result.endpoint().text())
+                                .flag(result.failure().isEmpty()))
                         .toList());
     }
 

@@ -3,7 +3,8 @@ package dev.quorate.feature.admin.space;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.base.failure.Excerpt;
 import dev.quorate.feature.admin.space.KeyTree.Branch;
-import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.Table;
@@ -59,10 +60,11 @@ record KeyTreeView(KeyTree keys) implements TableView {
 
     private static List<String> row(Branch branch, int keyWidth) {
         String indented = "  ".repeat(branch.depth()) + name(branch);
-        return List.of(
-                Excerpt.within(indented, keyWidth),
-                String.format(Locale.ROOT, "%,d", branch.group().count()),
-                ByteSize.text(branch.group().bytes()));
+        long keys = branch.group().count();
+        return new Cells()
+                .cell(Cell.of(indented).shownAs(Excerpt.within(indented, keyWidth)))
+                .cell(Cell.of(keys).shownAs(String.format(Locale.ROOT, "%,d", keys)))
+                .bytes(branch.group().bytes());
     }
 
     /** The part of the prefix that its parent does not have. */

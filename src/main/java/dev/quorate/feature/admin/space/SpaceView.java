@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.base.failure.Excerpt;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Cell;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.OutputFormat;
@@ -37,11 +38,11 @@ record SpaceView(SpaceReport report, boolean atTerminal) implements View {
                 .headed("size")
                 .size("db_size_in_use", MemberSpace::used)
                 .headed("in use")
-                .cell(atTerminal ? "freed by defrag" : "free", member -> percent(member.fragmented()))
+                .valueCell(atTerminal ? "freed by defrag" : "free", member -> percentCell(member.fragmented()))
                 .optionalField("db_quota", member -> member.quota().map(Tree::of))
                 .headed("quota")
                 .shownAs(member -> member.quota().map(ByteSize::text).orElse("unknown"))
-                .cell("full", member -> member.full().map(SpaceView::percent).orElse("unknown"));
+                .valueCell("full", member -> Cell.orNone(member.full().map(SpaceView::percentCell), "unknown"));
     }
 
     @Override
@@ -74,6 +75,10 @@ record SpaceView(SpaceReport report, boolean atTerminal) implements View {
     @Override
     public Table table() {
         return columns().table(report.members()).withCaption(String.join("\n", caption()));
+    }
+
+    private static Cell percentCell(double value) {
+        return Cell.of(Math.round(value)).shownAs(percent(value));
     }
 
     private static String percent(double value) {

@@ -8,6 +8,7 @@ import dev.quorate.feature.data.kube.RestoredObjects.Entry;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.Table;
@@ -153,7 +154,7 @@ record ObjectRestore(RestoredObjects objects, List<String> warnings, String from
 
         @Override
         public Table table() {
-            return Table.leftAligned(List.of("restored"), List.of(List.of(Long.toString(restored))));
+            return Table.leftAligned(List.of("restored"), List.of(new Cells().number(restored)));
         }
 
         @Override

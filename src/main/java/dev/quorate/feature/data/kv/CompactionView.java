@@ -1,6 +1,7 @@
 package dev.quorate.feature.data.kv;
 
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
@@ -21,7 +22,7 @@ record CompactionView(ResponseHeader header, long revision) implements View {
 
     @Override
     public Table table() {
-        return Table.leftAligned(List.of("compacted revision"), List.of(List.of(Long.toString(revision))));
+        return Table.leftAligned(List.of("compacted revision"), List.of(new Cells().number(revision)));
     }
 
     @Override

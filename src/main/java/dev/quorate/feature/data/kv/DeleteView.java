@@ -1,6 +1,7 @@
 package dev.quorate.feature.data.kv;
 
 import dev.quorate.adapter.etcd.DeleteResponse;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.ProtobufMessage;
 import dev.quorate.kernel.output.Table;
@@ -27,7 +28,7 @@ record DeleteView(DeleteResponse response, boolean hex) implements View {
     @Override
     public Table table() {
         if (response.previous().isEmpty()) {
-            return Table.leftAligned(List.of("deleted"), List.of(List.of(Long.toString(response.deleted()))));
+            return Table.leftAligned(List.of("deleted"), List.of(new Cells().number(response.deleted())));
         }
         return Table.leftAligned(
                 KeyValueView.COLUMNS,

@@ -1,5 +1,6 @@
 package dev.quorate.feature.data.kv;
 
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
@@ -26,10 +27,10 @@ record DeletionView(Deletion deletion, boolean hex) implements View {
     public Table table() {
         return Table.leftAligned(
                 COLUMNS,
-                List.of(List.of(
-                        Long.toString(deletion.count()),
-                        KeyValueView.keyCell(deletion.first(), hex),
-                        KeyValueView.keyCell(deletion.last(), hex))));
+                List.of(new Cells()
+                        .number(deletion.count())
+                        .text(KeyValueView.keyCell(deletion.first(), hex))
+                        .text(KeyValueView.keyCell(deletion.last(), hex))));
     }
 
     @Override

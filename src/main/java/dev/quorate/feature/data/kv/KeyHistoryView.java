@@ -3,6 +3,8 @@ package dev.quorate.feature.data.kv;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.format.kubernetes.KubeValue;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
@@ -53,22 +55,26 @@ record KeyHistoryView(KeyHistory.Found history, boolean hex, boolean decodes) im
     }
 
     private List<String> withKey(List<String> cells, String key) {
-        List<String> all = new ArrayList<>(cells);
+        List<Cell> all = new ArrayList<>(Cells.of(cells));
         if (!history.ofOneKey()) {
-            all.add(COLUMNS.indexOf("version"), key);
+            all.add(COLUMNS.indexOf("version"), Cell.of(key));
         }
-        return all;
+        return Cells.row(all);
     }
 
     private List<String> row(WatchEvent version) {
         KeyValue keyValue = version.keyValue();
         boolean deleted = version.type() == WatchEvent.Type.DELETE;
-        return List.of(
-                Long.toString(keyValue.modRevision()),
-                word(version).toLowerCase(Locale.ROOT),
-                deleted ? "" : Long.toString(keyValue.version()),
-                keyValue.lease() == 0 ? "" : Long.toHexString(keyValue.lease()),
-                deleted ? "" : value(keyValue));
+        return new Cells()
+                .number(keyValue.modRevision())
+                .text(word(version).toLowerCase(Locale.ROOT))
+                .cell(deleted ? Cell.NONE : Cell.of(keyValue.version()))
+                .cell(keyValue.lease() == 0 ? Cell.NONE : Cell.of(Long.toHexString(keyValue.lease())))
+                .cell(
+                        deleted
+                                ? Cell.NONE
+                                : Cell.of(KeyValueView.cell(keyValue.value(), hex))
+                                        .shownAs(value(keyValue)));
     }
 
     private String value(KeyValue keyValue) {

@@ -1,6 +1,7 @@
 package dev.quorate.feature.data.kv;
 
 import dev.quorate.adapter.etcd.PutResponse;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.ProtobufMessage;
 import dev.quorate.kernel.output.Table;
@@ -24,7 +25,7 @@ record PutView(PutResponse response, boolean hex) implements View {
     public Table table() {
         if (response.previous().isEmpty()) {
             long revision = response.header().revision();
-            return Table.leftAligned(List.of("put at revision"), List.of(List.of(Long.toString(revision))));
+            return Table.leftAligned(List.of("put at revision"), List.of(new Cells().number(revision)));
         }
         return Table.leftAligned(
                 KeyValueView.COLUMNS,

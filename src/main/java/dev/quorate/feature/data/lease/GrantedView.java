@@ -1,6 +1,7 @@
 package dev.quorate.feature.data.lease;
 
 import dev.quorate.adapter.etcd.Leases.Granted;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
@@ -23,7 +24,8 @@ record GrantedView(Granted granted) implements View {
     @Override
     public Table table() {
         return new Table(
-                List.of("lease", "ttl"), List.of(List.of(LeaseText.id(granted.id()), Long.toString(granted.ttl()))));
+                List.of("lease", "ttl"),
+                List.of(new Cells().text(LeaseText.id(granted.id())).number(granted.ttl())));
     }
 
     @Override

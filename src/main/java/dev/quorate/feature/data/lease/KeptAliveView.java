@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Leases.KeptAlive;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
@@ -48,7 +49,8 @@ record KeptAliveView(KeptAlive renewed) implements View {
     @Override
     public Table table() {
         return new Table(
-                List.of("lease", "ttl"), List.of(List.of(LeaseText.id(renewed.id()), Long.toString(renewed.ttl()))));
+                List.of("lease", "ttl"),
+                List.of(new Cells().text(LeaseText.id(renewed.id())).number(renewed.ttl())));
     }
 
     @Override

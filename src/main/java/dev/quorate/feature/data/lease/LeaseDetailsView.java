@@ -6,6 +6,8 @@ import dev.quorate.base.concurrent.BoundedCalls;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.DurationText;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
@@ -37,21 +39,22 @@ record LeaseDetailsView(Leases.LeaseList leases, List<List<String>> rows) implem
     }
 
     private static List<String> row(Leases client, long id) {
+        Cells row = new Cells().text(LeaseText.id(id));
         try {
             Leases.TimeToLive lease = client.timeToLive(id, true);
             return lease.ttl() < 0
-                    ? List.of(LeaseText.id(id), "", "expired", "")
-                    : List.of(LeaseText.id(id), time(lease.grantedTtl()), time(lease.ttl()), keys(lease.keys()));
+                    ? row.cell(Cell.NONE).cell(Cell.NONE.shownAs("expired")).text("")
+                    : row.cell(time(lease.grantedTtl())).cell(time(lease.ttl())).text(keys(lease.keys()));
         } catch (OperatorException e) {
             if (e.failure().refusal() != Refusal.NOT_PERMITTED) {
                 throw e;
             }
-            return List.of(LeaseText.id(id), "", "", "(permission denied)");
+            return row.cell(Cell.NONE).cell(Cell.NONE).cell(Cell.NONE.shownAs("(permission denied)"));
         }
     }
 
-    private static String time(long seconds) {
-        return DurationText.text(Duration.ofSeconds(seconds));
+    private static Cell time(long seconds) {
+        return Cell.of(seconds).shownAs(DurationText.text(Duration.ofSeconds(seconds)));
     }
 
     private static String keys(List<Bytes> keys) {

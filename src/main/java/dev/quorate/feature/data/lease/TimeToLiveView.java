@@ -2,6 +2,8 @@ package dev.quorate.feature.data.lease;
 
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.Leases.TimeToLive;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
@@ -29,11 +31,16 @@ record TimeToLiveView(TimeToLive left, boolean keys) implements View {
     @Override
     public Table table() {
         List<String> columns = new ArrayList<>(List.of("lease", "granted", "remaining"));
-        List<String> row = new ArrayList<>(
-                List.of(LeaseText.id(left.id()), left.grantedTtl() + "s", expired() ? "expired" : left.ttl() + "s"));
+        Cells row = new Cells()
+                .text(LeaseText.id(left.id()))
+                .cell(Cell.of(left.grantedTtl()).shownAs(left.grantedTtl() + "s"))
+                .cell(
+                        expired()
+                                ? Cell.NONE.shownAs("expired")
+                                : Cell.of(left.ttl()).shownAs(left.ttl() + "s"));
         if (keys) {
             columns.add("keys");
-            row.add(String.join(", ", left.keys().stream().map(Bytes::text).toList()));
+            row.text(String.join(", ", left.keys().stream().map(Bytes::text).toList()));
         }
         return new Table(columns, List.of(row));
     }

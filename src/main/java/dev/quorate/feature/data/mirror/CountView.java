@@ -1,5 +1,6 @@
 package dev.quorate.feature.data.mirror;
 
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
@@ -21,7 +22,7 @@ record CountView(long count) implements View {
 
     @Override
     public Table table() {
-        return new Table(List.of("mirrored"), List.of(List.of(Long.toString(count))));
+        return new Table(List.of("mirrored"), List.of(new Cells().number(count)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.quorate.feature.data.watch;
 
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
@@ -19,7 +20,7 @@ record ProgressView(long revision) implements View {
 
     @Override
     public Table table() {
-        return Table.leftAligned(List.of("progress notify"), List.of(List.of(Long.toString(revision))));
+        return Table.leftAligned(List.of("progress notify"), List.of(new Cells().number(revision)));
     }
 
     @Override

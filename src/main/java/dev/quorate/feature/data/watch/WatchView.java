@@ -3,6 +3,7 @@ package dev.quorate.feature.data.watch;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.adapter.etcd.WatchResponse;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.ProtobufMessage;
@@ -65,12 +66,12 @@ record WatchView(WatchResponse response, boolean hex, Compat compat) implements 
 
     private List<String> row(WatchEvent event) {
         KeyValue keyValue = event.keyValue();
-        return List.of(
-                event.type().name(),
-                KeyValueView.keyCell(keyValue.key(), hex),
-                KeyValueView.cell(keyValue.value(), hex),
-                Long.toString(keyValue.version()),
-                Long.toString(keyValue.modRevision()));
+        return new Cells()
+                .text(event.type().name())
+                .text(KeyValueView.keyCell(keyValue.key(), hex))
+                .text(KeyValueView.cell(keyValue.value(), hex))
+                .number(keyValue.version())
+                .number(keyValue.modRevision());
     }
 
     @Override

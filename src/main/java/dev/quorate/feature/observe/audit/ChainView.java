@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.audit;
 
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
@@ -23,7 +24,10 @@ record ChainView(ChainReport report) implements View {
     public Table table() {
         return Table.leftAligned(
                 List.of("entries", "unchecked", "hash"),
-                List.of(List.of(Long.toString(report.entries()), Long.toString(report.older()), report.lastHash())));
+                List.of(new Cells()
+                        .number(report.entries())
+                        .number(report.older())
+                        .text(report.lastHash())));
     }
 
     @Override

@@ -6,6 +6,8 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
@@ -75,7 +77,10 @@ public record ClusterVersions(Sessions sessions, Connections connections) {
 
         private List<List<String>> rows() {
             return state.members().stream()
-                    .map(member -> List.of(member.name(), version(member)))
+                    .<List<String>>map(member -> new Cells()
+                            .text(member.name())
+                            .cell(Cell.orNone(
+                                    member.status().map(status -> Cell.of(status.version())), version(member))))
                     .toList();
         }
 

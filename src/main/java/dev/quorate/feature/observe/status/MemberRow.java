@@ -5,7 +5,8 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.diagnosis.reading.MemberReadings;
-import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.time.Duration;
@@ -54,25 +55,25 @@ record MemberRow(MemberReadings readings, ClusterState cluster, Instant now) {
 
     List<String> cells() {
         MemberState state = state();
-        return List.of(
-                state.name(),
-                state.endpoint().map(Endpoint::authority).orElse(NONE),
-                state.role().toString(),
-                of(EndpointStatus::version),
-                of(status -> ByteSize.text(status.dbSize())),
-                of(status -> ByteSize.text(status.dbSizeInUse())),
-                lag().map(String::valueOf).orElse(NONE),
-                of(status -> milliseconds(state.latency())),
-                alarmNames(),
-                certificateDays().map(MemberRow::days).orElse(NONE));
+        return new Cells()
+                .text(state.name())
+                .cell(Cell.orNone(state.endpoint().map(endpoint -> Cell.of(endpoint.authority())), NONE))
+                .text(state.role().toString())
+                .cell(of(status -> Cell.of(status.version())))
+                .cell(of(status -> Cell.size(status.dbSize())))
+                .cell(of(status -> Cell.size(status.dbSizeInUse())))
+                .cell(Cell.orNone(lag().map(Cell::of), NONE))
+                .cell(of(_ -> Cell.duration(state.latency(), milliseconds(state.latency()))))
+                .text(alarmNames())
+                .cell(Cell.orNone(certificateDays().map(days -> Cell.of(days).shownAs(days(days))), NONE));
     }
 
     String endpoint() {
         return state().endpoint().map(Endpoint::text).orElse(NONE);
     }
 
-    private String of(Function<EndpointStatus, String> property) {
-        return readings.status().map(property).orElse(NONE);
+    private Cell of(Function<EndpointStatus, Cell> property) {
+        return Cell.orNone(readings.status().map(property), NONE);
     }
 
     private String alarmNames() {

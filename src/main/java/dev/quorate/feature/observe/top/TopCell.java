@@ -1,7 +1,9 @@
 package dev.quorate.feature.observe.top;
 
 import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Cell;
 import dev.quorate.kernel.output.Emphasis;
+import dev.quorate.kernel.output.Tree;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -10,10 +12,10 @@ import java.util.Optional;
  *
  * @param order for sorting
  */
-record TopCell(String text, double order, Emphasis emphasis) {
+record TopCell(Cell cell, double order, Emphasis emphasis) {
 
     /** For a value that is not known. Sorted after all others. */
-    static final TopCell UNKNOWN = new TopCell("-", Double.NEGATIVE_INFINITY, Emphasis.FAINT);
+    static final TopCell UNKNOWN = new TopCell(Cell.NONE.shownAs("-"), Double.NEGATIVE_INFINITY, Emphasis.FAINT);
 
     /** From which value on a cell is shown as a warning, and from which as a problem. */
     record Limits(double warning, double bad) {
@@ -25,6 +27,14 @@ record TopCell(String text, double order, Emphasis emphasis) {
             }
             return value >= warning ? Emphasis.WARNING : Emphasis.NONE;
         }
+    }
+
+    private TopCell(String text, double value, Emphasis emphasis) {
+        this(new Cell(text, Double.isFinite(value) ? Tree.of(value) : new Tree.Null()), value, emphasis);
+    }
+
+    String text() {
+        return cell.text();
     }
 
     static TopCell seconds(Optional<Double> seconds, Limits limits) {
@@ -68,7 +78,10 @@ record TopCell(String text, double order, Emphasis emphasis) {
     }
 
     static TopCell percent(Optional<Double> share, Limits limits) {
-        return share.map(value -> new TopCell(Math.round(100 * value) + "%", value, limits.of(value)))
+        return share.map(value -> new TopCell(
+                        Cell.of(Math.round(100 * value)).shownAs(Math.round(100 * value) + "%"),
+                        value,
+                        limits.of(value)))
                 .orElse(UNKNOWN);
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.feature.observe.top;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.feature.observe.top.TopCell.Limits;
+import dev.quorate.kernel.output.Cell;
 import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.session.health.Role;
 import java.time.Duration;
@@ -32,8 +33,7 @@ enum TopColumn {
             14,
             "index of the member's newest raft entry",
             member -> member.status()
-                    .map(status ->
-                            new TopCell(Long.toUnsignedString(status.raftIndex()), status.raftIndex(), Emphasis.NONE))
+                    .map(status -> new TopCell(Cell.of(status.raftIndex()), status.raftIndex(), Emphasis.NONE))
                     .orElse(TopCell.UNKNOWN)),
     LAG(
             "LAG",
@@ -160,7 +160,7 @@ enum TopColumn {
     }
 
     private static TopCell text(String text) {
-        return new TopCell(text, 0, Emphasis.NONE);
+        return new TopCell(Cell.of(text), 0, Emphasis.NONE);
     }
 
     /** Sorted by its numbers: 3.5.10 is higher than 3.5.9. */
@@ -168,13 +168,13 @@ enum TopColumn {
         double order = EtcdVersion.parse(status.version())
                 .map(version -> version.major() * 1e8 + version.minor() * 1e4 + version.patch())
                 .orElse(0.0);
-        return new TopCell(status.version(), order, Emphasis.NONE);
+        return new TopCell(Cell.of(status.version()), order, Emphasis.NONE);
     }
 
     private static TopCell role(MemberReading member) {
         Role role = member.state().role();
         return new TopCell(
-                role.toString(),
+                Cell.of(role.toString()),
                 -ROLES.indexOf(role),
                 switch (role) {
                     case LEADER -> Emphasis.GOOD;
@@ -197,7 +197,8 @@ enum TopColumn {
 
     private static TopCell certificate(MemberReading member) {
         Optional<Long> days = member.certificateLeft().map(Duration::toDays);
-        return days.map(left -> new TopCell(left + "d", (double) -left, new Limits(-30, -7).of((double) -left)))
+        return days.map(left -> new TopCell(
+                        Cell.of(left).shownAs(left + "d"), (double) -left, new Limits(-30, -7).of((double) -left)))
                 .orElse(TopCell.UNKNOWN);
     }
 }

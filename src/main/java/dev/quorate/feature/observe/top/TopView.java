@@ -2,6 +2,7 @@ package dev.quorate.feature.observe.top;
 
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.StyledLine;
 import dev.quorate.kernel.output.Table;
@@ -74,9 +75,9 @@ record TopView(ClusterReading reading) implements TableView {
     @Override
     public Table table() {
         List<List<String>> rows = reading.members().stream()
-                .map(member -> Stream.of(TopColumn.values())
-                        .map(column -> column.of(member).text())
-                        .toList())
+                .map(member -> Cells.row(Stream.of(TopColumn.values())
+                        .map(column -> column.of(member).cell())
+                        .toList()))
                 .toList();
         return new Table(Stream.of(TopColumn.values()).map(TopColumn::title).toList(), rows)
                 .withExpendable(TopColumn.expendableFirst().stream()

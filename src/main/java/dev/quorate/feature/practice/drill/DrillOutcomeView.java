@@ -17,8 +17,8 @@ record DrillOutcomeView(DrillRecord record, List<DrillResult> results) implement
     private static final RowLayout<DrillResult> COLUMNS = new RowLayout<DrillResult>()
             .text("check", DrillResult::check)
             .flag("passed", DrillResult::passed)
-            .headed("result")
-            .shownAs(result -> result.passed() ? "ok" : "failed")
+            .notInTable()
+            .cell("result", result -> result.passed() ? "ok" : "failed")
             .text("found", DrillResult::found);
 
     boolean passed() {

@@ -14,8 +14,9 @@ import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.format.datadir.DataDirectory;
-import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.Caption;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Foldable;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Report;
@@ -110,11 +111,8 @@ public record AssessmentView(Assessment assessment, boolean repairable) implemen
                 .filter(column -> rows.stream().anyMatch(row -> !row.get(column).isEmpty()))
                 .boxed()
                 .toList();
-        return Table.leftAligned(
-                        used.stream().map(COLUMNS::get).toList(),
-                        rows.stream()
-                                .map(row -> used.stream().map(row::get).toList())
-                                .toList())
+        return Table.leftAligned(COLUMNS, rows)
+                .select(used)
                 .withCaption(caption())
                 .withExpendable(EXPENDABLE.stream()
                         .filter(name -> used.contains(COLUMNS.indexOf(name)))
@@ -153,18 +151,18 @@ public record AssessmentView(Assessment assessment, boolean repairable) implemen
     }
 
     private List<String> row(MemberEvidence member) {
-        return List.of(
-                member.name(),
-                assessment.conditionOf(member).text() + (member.votes() ? "" : " (learner)"),
-                member.host().map(AssessmentView::process).orElse(""),
-                revision(member),
-                member.data().map(data -> Long.toString(data.lastTerm())).orElse(""),
-                member.data().map(data -> Long.toString(data.lastIndex())).orElse(""),
-                member.host()
+        return new Cells()
+                .text(member.name())
+                .text(assessment.conditionOf(member).text() + (member.votes() ? "" : " (learner)"))
+                .cell(member.host().map(host -> Cell.of(process(host))).orElse(Cell.NONE))
+                .cell(revision(member))
+                .cell(member.data().map(data -> Cell.of(data.lastTerm())).orElse(Cell.NONE))
+                .cell(member.data().map(data -> Cell.of(data.lastIndex())).orElse(Cell.NONE))
+                .cell(member.host()
                         .filter(HostEvidence::knowsFree)
-                        .map(host -> ByteSize.text(host.free()))
-                        .orElse(""),
-                member.version().orElse(""));
+                        .map(host -> Cell.size(host.free()))
+                        .orElse(Cell.NONE))
+                .cell(member.version().map(Cell::of).orElse(Cell.NONE));
     }
 
     /** The revision that the member reports, or else that of a running member which has applied exactly the same log. */
@@ -194,11 +192,11 @@ public record AssessmentView(Assessment assessment, boolean repairable) implemen
                         && status.header().revision() <= data.highestRevision());
     }
 
-    private String revision(MemberEvidence member) {
+    private Cell revision(MemberEvidence member) {
         return reportedRevision(member)
-                .map(String::valueOf)
+                .map(Cell::of)
                 .or(() -> member.data().map(data -> revision(data)))
-                .orElse("");
+                .orElse(Cell.NONE);
     }
 
     private boolean hasRevisionRange(MemberEvidence member) {
@@ -209,13 +207,13 @@ public record AssessmentView(Assessment assessment, boolean repairable) implemen
     }
 
     /** A range if the log has entries that the database does not have yet, because not every entry is a write. */
-    private static String revision(DataDirectory data) {
+    private static Cell revision(DataDirectory data) {
         if (!data.knowsRevision()) {
-            return "unknown";
+            return Cell.NONE.shownAs("unknown");
         }
         return data.highestRevision() == data.revision()
-                ? Long.toString(data.revision())
-                : data.revision() + "–" + data.highestRevision();
+                ? Cell.of(data.revision())
+                : Cell.NONE.shownAs(data.revision() + "–" + data.highestRevision());
     }
 
     private String verdict() {

@@ -1,12 +1,12 @@
 package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.format.store.HistoryHash;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Shows the hash of a snapshot's key history as {@code etcdutl hashkv} does. */
 record HistoryHashView(HistoryHash history) implements TableView {
@@ -22,9 +22,7 @@ record HistoryHashView(HistoryHash history) implements TableView {
 
     @Override
     public Table table() {
-        List<String> row = Stream.of(hash(), history.revision(), history.compactRevision())
-                .map(String::valueOf)
-                .toList();
+        List<String> row = new Cells().number(hash()).number(history.revision()).number(history.compactRevision());
         return new Table(List.of("hash", "hash revision", "compact revision"), List.of(row));
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.snapshot;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
@@ -30,7 +31,7 @@ record RestoreDrillView(EtcdVersion etcd, long revision, Figures file, Figures r
         }
 
         private List<String> row(String source) {
-            return List.of(source, Long.toString(keys), Integer.toUnsignedString(hash));
+            return new Cells().text(source).number(keys).number(Integer.toUnsignedLong(hash));
         }
     }
 

@@ -7,10 +7,13 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.cluster.hosts.HostReply;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -73,17 +76,21 @@ record SchedulesView(List<HostReply<Optional<ScheduleStatus>>> hosts, List<Backu
     }
 
     private static List<String> row(HostReply<Optional<ScheduleStatus>> host) {
-        return status(host)
-                .map(status -> List.of(
-                        host.member(),
-                        status.result(),
-                        status.age().map(DurationText::rough).orElse(""),
-                        DurationText.text(status.every()),
-                        Long.toString(status.count()),
-                        status.directory(),
-                        status.upload()))
-                .orElse(List.of(
-                        host.member(), host.failure().isPresent() ? "unknown" : "no schedule", "", "", "", "", ""));
+        Cells row = new Cells().text(host.member());
+        if (status(host).isEmpty()) {
+            row.text(host.failure().isPresent() ? "unknown" : "no schedule");
+            Collections.nCopies(5, Cell.NONE).forEach(row::cell);
+            return row;
+        }
+        ScheduleStatus status = status(host).orElseThrow();
+        return row.text(status.result())
+                .cell(status.age()
+                        .map(age -> Cell.duration(age, DurationText.rough(age)))
+                        .orElse(Cell.NONE))
+                .cell(Cell.duration(status.every(), DurationText.text(status.every())))
+                .number(status.count())
+                .text(status.directory())
+                .text(status.upload());
     }
 
     private static Optional<ScheduleStatus> status(HostReply<Optional<ScheduleStatus>> host) {

@@ -9,6 +9,8 @@ import dev.quorate.format.snapshot.SnapshotContents;
 import dev.quorate.format.snapshot.SnapshotStatus;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.Table;
@@ -101,13 +103,9 @@ record SnapshotContentsView(SnapshotContents contents, Optional<SalvageReport> l
             String prefix = group.prefix().isEmpty()
                     ? "keys without /"
                     : (forPerson && hasSubgroups(group) ? "other keys in " : "keys in ") + shown(group);
-            rows.add(List.of(
-                    prefix,
-                    String.format(
-                            Locale.ROOT,
-                            forPerson ? "%,d (%s)" : "%,d, %s",
-                            group.keys(),
-                            ByteSize.text(group.size()))));
+            String text = String.format(
+                    Locale.ROOT, forPerson ? "%,d (%s)" : "%,d, %s", group.keys(), ByteSize.text(group.size()));
+            rows.add(new Cells().text(prefix).cell(Cell.of(group.keys()).shownAs(text)));
         }
         return Table.leftAligned(List.of("what", "value"), rows);
     }
@@ -134,15 +132,15 @@ record SnapshotContentsView(SnapshotContents contents, Optional<SalvageReport> l
         SnapshotStatus status = contents.status();
         rows.add(List.of("cluster version", version()));
         status.storageVersion().ifPresent(version -> rows.add(List.of("storage version", version.toString())));
-        rows.add(List.of("revision", Long.toString(status.revision())));
-        rows.add(List.of("raft index", Long.toString(contents.cluster().consistentIndex())));
+        rows.add(new Cells().text("revision").number(status.revision()));
+        rows.add(new Cells().text("raft index").number(contents.cluster().consistentIndex()));
         rows.add(List.of("hash", Integer.toHexString(status.hash())));
-        rows.add(List.of("size", ByteSize.text(status.totalSize())));
-        rows.add(List.of("keys", Long.toString(status.liveKeys())));
+        rows.add(new Cells().text("size").bytes(status.totalSize()));
+        rows.add(new Cells().text("keys").number(status.liveKeys()));
         loss.ifPresent(report -> rows.add(List.of(
                 "salvaged",
                 "not exact; uncertain keys: " + report.loss().uncertain().size())));
-        rows.add(List.of("leases", Long.toString(contents.cluster().leases())));
+        rows.add(new Cells().text("leases").number(contents.cluster().leases()));
     }
 
     private void addCluster(List<List<String>> rows) {
@@ -153,7 +151,9 @@ record SnapshotContentsView(SnapshotContents contents, Optional<SalvageReport> l
                     "member " + member.name(), member.hexId() + ", " + String.join(", ", member.peerUrls()) + role));
         }
         cluster.alarmTexts().forEach(alarm -> rows.add(List.of("alarm", alarm)));
-        rows.add(List.of("authentication", cluster.authentication() ? "on" : "off"));
+        rows.add(new Cells()
+                .text("authentication")
+                .cell(Cell.of(cluster.authentication()).shownAs(cluster.authentication() ? "on" : "off")));
         cluster.users().forEach(user -> rows.add(List.of("user " + user.name(), String.join(", ", user.roles()))));
         cluster.roles().forEach((role, permissions) -> rows.add(List.of("role " + role, text(permissions))));
     }

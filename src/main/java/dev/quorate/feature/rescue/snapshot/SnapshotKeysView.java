@@ -1,7 +1,7 @@
 package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.format.store.StoredKey;
-import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.MappedRows;
 import dev.quorate.kernel.output.Table;
@@ -40,7 +40,10 @@ record SnapshotKeysView(long revision, Collection<StoredKey> keys, boolean hex) 
         return Table.leftAligned(
                 List.of("key", "size"),
                 new MappedRows<>(
-                        keys, key -> List.of(KeyValueView.keyCell(key.key(), hex), ByteSize.text(key.size()))));
+                        keys,
+                        key -> new Cells()
+                                .text(KeyValueView.keyCell(key.key(), hex))
+                                .bytes(key.size())));
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.format.snapshot.SnapshotStatus;
-import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
@@ -55,11 +55,12 @@ record SnapshotStatusView(SnapshotStatus status, Compat compat) implements Table
     }
 
     private List<String> row() {
-        String hash = Integer.toHexString(status.hash());
-        String revision = Long.toString(status.revision());
-        String keys = Long.toString(keys());
-        String size = ByteSize.text(status.totalSize());
-        return versioned() ? List.of(hash, revision, keys, size, version()) : List.of(hash, revision, keys, size);
+        Cells row = new Cells()
+                .text(Integer.toHexString(status.hash()))
+                .number(status.revision())
+                .number(keys())
+                .bytes(status.totalSize());
+        return versioned() ? row.text(version()) : row;
     }
 
     @Override

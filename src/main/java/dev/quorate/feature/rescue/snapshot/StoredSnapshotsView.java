@@ -8,7 +8,8 @@ import dev.quorate.backup.snapshot.SnapshotManifest;
 import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.snapshot.SnapshotFile;
-import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
@@ -116,14 +117,16 @@ record StoredSnapshotsView(List<Entry> entries, List<Span> spans, List<String> c
 
     private List<String> row(Entry entry) {
         StoredSnapshot snapshot = entry.found().snapshot();
-        return List.of(
-                entry.name(),
-                snapshot.saved().toString(),
-                snapshot.cluster(),
-                snapshot.manifest().map(SnapshotManifest::member).orElse(""),
-                revision(entry.found()).map(String::valueOf).orElse(""),
-                ByteSize.text(snapshot.size()),
-                entry.warning().isEmpty() ? remarks(snapshot) : entry.warning());
+        return new Cells()
+                .text(entry.name())
+                .text(snapshot.saved().toString())
+                .text(snapshot.cluster())
+                .cell(snapshot.manifest()
+                        .map(manifest -> Cell.of(manifest.member()))
+                        .orElse(Cell.NONE))
+                .cell(revision(entry.found()).map(Cell::of).orElse(Cell.NONE))
+                .bytes(snapshot.size())
+                .text(entry.warning().isEmpty() ? remarks(snapshot) : entry.warning());
     }
 
     private String remarks(StoredSnapshot snapshot) {

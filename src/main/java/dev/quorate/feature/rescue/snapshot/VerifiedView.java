@@ -4,6 +4,7 @@ import dev.quorate.backup.salvage.SalvageReport;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotStatus;
 import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
@@ -53,14 +54,14 @@ record VerifiedView(String file, String sha256, SnapshotFile.Inspection inspecti
                         "cluster version",
                         "storage version",
                         "SHA-256"),
-                List.of(List.of(
-                        file,
-                        Long.toString(status.revision()),
-                        Long.toString(status.liveKeys()),
-                        ByteSize.text(status.totalSize()),
-                        version(),
-                        storageVersion(),
-                        sha256)));
+                List.of(new Cells()
+                        .text(file)
+                        .number(status.revision())
+                        .number(status.liveKeys())
+                        .bytes(status.totalSize())
+                        .text(version())
+                        .text(storageVersion())
+                        .text(sha256)));
     }
 
     @Override

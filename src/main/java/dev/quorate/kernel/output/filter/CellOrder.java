@@ -1,6 +1,8 @@
 package dev.quorate.kernel.output.filter;
 
 import dev.quorate.base.time.GoDuration;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Tree;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.Map;
@@ -40,10 +42,18 @@ final class CellOrder implements Comparator<String> {
      * Compares {@code cell} with a {@code value} that the operator typed. Versions are never amounts: {@code 3.5.9} is less
      * than {@code 3.6}.
      */
-    static int compareTyped(String cell, String value) {
+    static int compareTyped(Cell typed, String value) {
+        String cell = value.matches("[+-]?[\\d.]+") ? exact(typed) : typed.text();
         boolean versions =
                 VERSION.matcher(cell).lookingAt() || VERSION.matcher(value).lookingAt();
         return versions ? compareText(cell, value) : INSTANCE.compare(cell, value);
+    }
+
+    /** The number of {@code cell}, which its text may round or word, or else its text. */
+    static String exact(Cell cell) {
+        return cell.value() instanceof Tree.Number(Number number)
+                ? new BigDecimal(number.toString()).toPlainString()
+                : cell.text();
     }
 
     /** Compares text, and the numbers in it by their amount: {@code 3.5.9} comes before {@code 3.5.10}. */

@@ -1,5 +1,7 @@
 package dev.quorate.kernel.output.filter;
 
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Tree;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -40,12 +42,21 @@ public enum Comparison {
      *
      * @throws java.util.regex.PatternSyntaxException if it is not one
      */
-    public Predicate<String> with(String value) {
+    public Predicate<Cell> with(String value) {
         return switch (this) {
-            case MATCHES -> Pattern.compile(value).asPredicate();
-            case DIFFERS -> Pattern.compile(value).asPredicate().negate();
-            case EQUAL, UNEQUAL, LESS, AT_MOST, GREATER, AT_LEAST ->
-                cell -> holds.test(CellOrder.compareTyped(cell, value));
+            case MATCHES -> matching(Pattern.compile(value));
+            case DIFFERS -> matching(Pattern.compile(value)).negate();
+            case EQUAL, UNEQUAL, LESS, AT_MOST, GREATER, AT_LEAST -> cell -> holds(cell, value);
         };
+    }
+
+    private static Predicate<Cell> matching(Pattern pattern) {
+        return cell -> pattern.matcher(cell.text()).find();
+    }
+
+    /** An absent value is neither more nor less than another. */
+    private boolean holds(Cell cell, String value) {
+        boolean unordered = cell.value() instanceof Tree.Null && this != EQUAL && this != UNEQUAL;
+        return !unordered && holds.test(CellOrder.compareTyped(cell, value));
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.kernel.output.filter;
 
-import dev.quorate.kernel.output.MappedRows;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Table;
 import java.util.Comparator;
 import java.util.List;
@@ -15,13 +16,15 @@ public sealed interface TableFilter {
     Table apply(Table table);
 
     /** Keeps the rows whose cell in {@code column} passes {@code test}. */
-    record Where(String column, Predicate<String> test) implements TableFilter {
+    record Where(String column, Predicate<Cell> test) implements TableFilter {
         @Override
         public Table apply(Table table) {
             int index = Columns.indexOf(table, column);
             return Columns.withRows(
                     table,
-                    () -> rows(table).filter(row -> test.test(row.get(index))).iterator());
+                    () -> rows(table)
+                            .filter(row -> test.test(Cells.of(row).get(index)))
+                            .iterator());
         }
     }
 
@@ -30,7 +33,8 @@ public sealed interface TableFilter {
         @Override
         public Table apply(Table table) {
             int index = Columns.indexOf(table, column);
-            Comparator<List<String>> order = Comparator.comparing(row -> row.get(index), CellOrder.INSTANCE);
+            Comparator<List<String>> order =
+                    Comparator.comparing(row -> CellOrder.exact(Cells.of(row).get(index)), CellOrder.INSTANCE);
             return Columns.withRows(
                             table,
                             () -> rows(table)
@@ -48,19 +52,9 @@ public sealed interface TableFilter {
 
         @Override
         public Table apply(Table table) {
-            List<Integer> indexes = columns.stream()
+            return table.select(columns.stream()
                     .map(column -> Columns.indexOf(table, column))
-                    .toList();
-            return new Table(
-                    of(indexes, table.columns()),
-                    new MappedRows<>(table.rows(), row -> of(indexes, row)),
-                    table.alignment(),
-                    table.caption(),
-                    List.of());
-        }
-
-        private static List<String> of(List<Integer> indexes, List<String> row) {
-            return indexes.stream().map(row::get).toList();
+                    .toList());
         }
     }
 
@@ -78,7 +72,7 @@ public sealed interface TableFilter {
         public Table apply(Table table) {
             return new Table(
                     List.of("count"),
-                    () -> Stream.of(List.of(String.valueOf(rows(table).count())))
+                    () -> Stream.<List<String>>of(new Cells().number(rows(table).count()))
                             .iterator());
         }
     }

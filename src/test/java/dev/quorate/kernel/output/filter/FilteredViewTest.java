@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.Table;
@@ -37,6 +39,25 @@ class FilteredViewTest {
                     .withCaption("3 members");
         }
     };
+
+    @Test
+    void aPlainNumberIsComparedWithTheValueOfACell() {
+        Table table = new Table(
+                List.of("cert"),
+                List.of(
+                        new Cells().cell(Cell.of(5).shownAs("5 days")),
+                        new Cells().cell(Cell.of(1824).shownAs("1824 days")),
+                        new Cells().cell(Cell.NONE.shownAs("-"))));
+
+        assertThat(new TableFilter.Where("cert", Comparison.LESS.with("30"))
+                        .apply(table)
+                        .rows())
+                .containsExactly(List.of("5 days"));
+        assertThat(new TableFilter.Where("cert", Comparison.GREATER.with("30"))
+                        .apply(table)
+                        .rows())
+                .containsExactly(List.of("1824 days"));
+    }
 
     private static String written(OutputFormat format, TableFilter... filters) {
         var out = new ByteArrayOutputStream();
@@ -112,6 +133,6 @@ class FilteredViewTest {
     @ParameterizedTest
     @CsvSource({"3.5.9, <, 3.6", "3.6.1, >=, 3.6", "3.5.9, <, 3.5.10", "3.7, >, 3.6.1", "3.6.0-rc.1, =, 3.6.0-rc.1"})
     void comparesVersions(String cell, String comparison, String value) {
-        assertThat(Comparison.of(comparison).orElseThrow().with(value)).accepts(cell);
+        assertThat(Comparison.of(comparison).orElseThrow().with(value)).accepts(Cell.of(cell));
     }
 }
