@@ -1,10 +1,8 @@
 package dev.quorate.adapter.remote.ssh;
 
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 
 /** Whether commands run as the user who logged in, or as root. */
 sealed interface Elevation {
@@ -16,27 +14,28 @@ sealed interface Elevation {
     record Free() implements Elevation {}
 
     /** As root, with a password. */
-    record Password(char[] secret) implements Elevation {}
+    record Password(SudoPassword password, String host) implements Elevation {}
 
-    /** The start of a line whose other words are the command. */
-    default String prefix() {
+    /** Starts {@code sh} with {@code script}, and with the quoted {@code words} as its arguments. */
+    default HostProcess start(Transport transport, String script, String words, Runnable makeRoom)
+            throws IOException, InterruptedException {
         return switch (this) {
-            case None _ -> "exec ";
-            case Free _ -> "exec sudo -n -- ";
-            case Password _ -> "exec sudo -k -S -p '' -- ";
+            case None _ -> transport.start("exec " + shell(script, words), makeRoom);
+            case Free _ -> transport.start("exec sudo -n -- " + shell(script, words), makeRoom);
+            case Password(SudoPassword password, String host) -> {
+                String line = SudoPrompt.SUDO + shell(SudoPrompt.ANNOUNCE + script, words);
+                yield password.offer(host, secret -> new SudoPrompt(transport, makeRoom).start(line, host, secret));
+            }
         };
     }
 
-    /** {@code line}, after the password if sudo may ask for one. */
-    default byte[] input(String line) {
-        var input = new ByteArrayOutputStream();
-        if (this instanceof Password password) {
-            ByteBuffer bytes = StandardCharsets.UTF_8.encode(CharBuffer.wrap(password.secret()));
-            input.write(bytes.array(), bytes.arrayOffset(), bytes.limit());
-            input.write('\n');
-        }
-        input.writeBytes((line + "\n").getBytes(StandardCharsets.UTF_8));
-        return input.toByteArray();
+    static String shell(String script, String words) {
+        return ShellCommand.reads("sh", "-c", script, "sh").line() + " " + words;
+    }
+
+    /** Whether the host has rejected the password since, as after a change of it. */
+    default boolean isOutdated() {
+        return this instanceof Password(SudoPassword password, String host) && password.rejectedFor(host).isPresent();
     }
 
     /** Prints how the user can become root: {@code root}, {@code free}, {@code asks}, {@code terminal}, {@code fails} or {@code none}. */

@@ -74,16 +74,25 @@ record Elevator(Secrets secrets, SudoPasswords passwords) {
     }
 
     private Elevation ofGiven(Runner runner, SshHop end, List<SudoPasswords.Given> given) throws InterruptedException {
+        String rejecting = end.toString();
         for (SudoPasswords.Given each : given) {
-            Elevation.Password password = new Elevation.Password(each.secret());
-            if (right(runner, password, end)) {
+            Elevation.Password password = password(end, each.secret());
+            Optional<String> rejection = rejection(runner, password, end);
+            if (rejection.isEmpty()) {
                 return password;
             }
+            rejecting = rejection.get();
         }
         throw refused(
                 end,
-                "sudo for %s rejected %s".formatted(end, given.getLast()),
-                "the first line must be the password of %s on that host".formatted(end.user()));
+                "sudo for %s rejected %s".formatted(rejecting, given.getLast()),
+                ("correct its first line, which must be the password of %s; so that the account is not locked, this"
+                                + " console does not try the same password again for %d minutes")
+                        .formatted(end.user(), SudoPassword.REJECTION_TIME.toMinutes()));
+    }
+
+    private Elevation.Password password(SshHop end, char[] secret) {
+        return new Elevation.Password(passwords.of(end.user(), secret), end.toString());
     }
 
     private Elevation asked(Runner runner, SshHop end) throws InterruptedException {
@@ -119,9 +128,16 @@ record Elevator(Secrets secrets, SudoPasswords passwords) {
 
         @Override
         public boolean opensWith(char[] secret) throws InterruptedException {
-            Elevation.Password password = new Elevation.Password(secret);
+            Elevation.Password password = password(end, secret);
             tried = Optional.of(password);
-            return right(runner, password, end);
+            return rejection(runner, password, end).isEmpty();
+        }
+
+        /** The account may have been unlocked since the same password was rejected. */
+        @Override
+        public boolean opensWithTyped(char[] secret) throws InterruptedException {
+            passwords.of(end.user(), secret).forgetRejections();
+            return opensWith(secret);
         }
 
         @Override
@@ -134,21 +150,23 @@ record Elevator(Secrets secrets, SudoPasswords passwords) {
         return passwords.refused(end, OperatorException.of(ExitCode.ERROR, what, hint));
     }
 
-    /** Whether sudo accepted the password. If the user may not use sudo at all, this throws instead of asking again. */
-    private boolean right(Runner runner, Elevation password, SshHop end) throws InterruptedException {
+    /** The host that has rejected the password, if any. If the user may not use sudo at all, this throws instead of asking again. */
+    private Optional<String> rejection(Runner runner, Elevation.Password password, SshHop end) throws InterruptedException {
         try {
-            return runner.runInSession(ShellCommand.reads("true"), password).succeeded();
+            runner.runInSession(ShellCommand.reads("true"), password).orThrow();
+            return Optional.empty();
         } catch (OperatorException e) {
-            if (!(e.getCause() instanceof NoShellException refusal)) {
+            if (!(e.getCause() instanceof SudoPassword.RejectedException refusal)) {
                 throw e;
             }
             if (NOT_ALLOWED.matcher(refusal.printed()).find()) {
+                password.password().forgetRejections(); // the password was right
                 throw refused(
                         end,
                         "%s is not allowed to use sudo: %s".formatted(end, Excerpt.of(refusal.printed(), 200)),
                         "add the user to the sudo group, or log in as another user");
             }
-            return false;
+            return Optional.of(refusal.host());
         }
     }
 }

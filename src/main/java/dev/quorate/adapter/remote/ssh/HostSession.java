@@ -1,5 +1,6 @@
 package dev.quorate.adapter.remote.ssh;
 
+import java.nio.charset.StandardCharsets;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
@@ -43,41 +44,39 @@ final class HostSession implements HostProcess {
     private final SessionStream output;
     private final SessionStream errors;
 
-    private HostSession(HostProcess process, Elevation elevation, boolean measured) throws InterruptedException {
+    private HostSession(HostProcess process, boolean measured) throws InterruptedException {
         String mark = MarkedStream.randomMark();
         this.process = process;
         this.measured = measured;
         output = new SessionStream(process.output(), mark, measured);
         errors = new SessionStream(process.errors(), mark, measured);
-        process.sendFirst(elevation.input("quorate-input-begins" + mark));
+        process.sendFirst(("quorate-input-begins" + mark + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Starts a command that reports its process group, and whose output is checked for its end and its length. */
     static HostSession run(Transport transport, Elevation elevation, ShellCommand command, Runnable makeRoom)
             throws IOException, InterruptedException {
-        String line = elevation.prefix() + words(BEGIN + REPORT_GROUP + MEASURE, command);
-        return new HostSession(transport.start(line, makeRoom), elevation, true);
+        return new HostSession(elevation.start(transport, BEGIN + REPORT_GROUP + MEASURE, words(command), makeRoom), true);
     }
 
     /** Starts a command that has a protocol of its own. No byte of its output is held back. */
     static HostSession open(Transport transport, Elevation elevation, ShellCommand command, Runnable makeRoom)
             throws IOException, InterruptedException {
-        String line = elevation.prefix() + words(BEGIN + EXECUTE, command);
-        return new HostSession(transport.start(line, makeRoom), elevation, false);
+        return new HostSession(elevation.start(transport, BEGIN + EXECUTE, words(command), makeRoom), false);
     }
 
     /** The words that run {@code command} in an open session, after they have reported its process group. */
     static String entering(ShellCommand command) {
-        return words(REPORT_GROUP + EXECUTE, command);
+        return Elevation.shell(REPORT_GROUP + EXECUTE, words(command));
     }
 
     /** A shell would silently drop a NUL, and so run another command. */
-    private static String words(String script, ShellCommand command) {
+    private static String words(ShellCommand command) {
         String line = command.line();
         if (line.indexOf('\0') >= 0) {
             throw OperatorException.of(ExitCode.INVALID_INPUT, "a command for a host cannot contain a NUL character");
         }
-        return ShellCommand.reads("sh", "-c", script, "sh").line() + " " + line;
+        return line;
     }
 
     @Override

@@ -31,6 +31,11 @@ final class Secrets {
         /** Whether the secret is right. */
         boolean opensWith(char[] secret) throws IOException, InterruptedException;
 
+        /** The same for a secret that the operator has just typed. */
+        default boolean opensWithTyped(char[] secret) throws IOException, InterruptedException {
+            return opensWith(secret);
+        }
+
         /** Whether to ask the operator; called when it is this lock's turn. */
         default boolean asks() {
             return true;
@@ -126,7 +131,7 @@ final class Secrets {
             if (typed.length == 0) {
                 return false;
             }
-            if (lock.opensWith(typed)) {
+            if (lock.opensWithTyped(typed)) {
                 opened.put(purpose, typed);
                 return true;
             }

@@ -10,11 +10,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The sudo passwords given with command lines, each kept while its line runs, and the hosts where sudo refused one. A line
- * never tries a refused password again on the same host, because hosts count failed attempts.
+ * The sudo passwords given with command lines, each kept while its line runs, and the hosts on which that line cannot become root.
+ * What the hosts have said about a password is kept for all lines and jobs.
  */
 public final class SudoPasswords {
 
+    private final Map<List<String>, SudoPassword> tried = new ConcurrentHashMap<>();
     private final JobLocal<List<Given>> given = new JobLocal<>(CopyOnWriteArrayList::new);
     private final JobLocal<Map<String, OperatorException>> refusals = new JobLocal<>(ConcurrentHashMap::new);
     private final JobLocal<Set<String>> givenUp = new JobLocal<>(ConcurrentHashMap::newKeySet);
@@ -47,6 +48,10 @@ public final class SudoPasswords {
         } finally {
             password.ifPresent(given.get()::remove);
         }
+    }
+
+    SudoPassword of(String user, char[] secret) {
+        return tried.computeIfAbsent(List.of(user, new String(secret)), _ -> new SudoPassword(secret));
     }
 
     void giveUp(String user) {

@@ -125,24 +125,48 @@ class RealHostIT {
                 .hasMessageStartingWith("sudo needs a password for etcd1 (ops@");
     }
 
-    /** Hosts count what was wrong, and plans have many steps. */
-    @Test
-    void triesAPasswordThatSudoRefusedOnceALine() throws Exception {
+    /** etcd1 has sudo, and etcd2 has sudo-rs. */
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd1", "etcd2"})
+    void aWrongPasswordIsOneAttemptOnOneHostForAllLines(String name) throws Exception {
         connections = fixture.connections();
         SudoPasswords passwords = connections.sudoPasswords();
-        Host host = connections.host(ops().withSudo(Sudo.AUTO));
-        String count =
-                "journalctl -q -t sudo --since=-1h -o cat | grep -c 'authentication failure\\|incorrect password' ||"
-                        + " true";
-        int before = Integer.parseInt(hosts.run("etcd1", "sh", "-c", count).strip());
+        List<String> names = List.of(name, "etcd3");
+        List<Host> both = names.stream()
+                .map(each -> connections.host(fixture.settings(each, "ops").withSudo(Sudo.AUTO)))
+                .toList();
+        names.forEach(this::countAttempts);
+        try {
+            for (int line = 0; line < 2; line++) {
+                passwords.during(given("wrong"), () -> both.forEach(host -> assertThatThrownBy(() -> user(host))
+                        .hasMessageMatching("sudo for " + name + " .* rejected the password from a file")));
+            }
 
-        passwords.during(given("wrong"), () -> {
-            assertThatThrownBy(() -> user(host)).hasMessageContaining("rejected the password");
-            int once = Integer.parseInt(hosts.run("etcd1", "sh", "-c", count).strip());
-            assertThat(once).isGreaterThan(before);
-            assertThatThrownBy(() -> user(host)).hasMessageContaining("rejected the password");
-            assertThat(hosts.run("etcd1", "sh", "-c", count).strip()).isEqualTo(Integer.toString(once));
-        });
+            assertThat(names.stream().map(this::attempts)).containsExactly(1L, 0L);
+            passwords.during(given("ops-password"), () -> assertThat(user(both.getFirst())).isEqualTo("root"));
+
+            hosts.run(name, "sh", "-c", "echo ops:changed | chpasswd");
+            for (int session = 0; session < 3; session++) {
+                assertThatThrownBy(() -> both.getFirst().run(ShellCommand.reads("cat").withInput(new byte[100_000])))
+                        .hasMessageMatching(".*(rejected the|needs a) password.*");
+            }
+            assertThat(attempts(name)).isEqualTo(1);
+        } finally {
+            names.forEach(each -> hosts.run(
+                    each, "sh", "-c", "mv /root/common-auth /etc/pam.d; echo ops:ops-password | chpasswd"));
+        }
+    }
+
+    private void countAttempts(String name) {
+        hosts.run(name, "sh", "-c", """
+                cp /etc/pam.d/common-auth /root; faillock --user ops --reset
+                printf 'auth %s\\n' 'required pam_faillock.so preauth' '[success=1 default=bad] pam_unix.so' \\
+                    '[default=die] pam_faillock.so authfail' 'sufficient pam_faillock.so authsucc' >/etc/pam.d/common-auth
+                """);
+    }
+
+    private long attempts(String name) {
+        return hosts.run(name, "faillock", "--user", "ops").lines().filter(line -> line.endsWith(" V")).count();
     }
 
     @Test
