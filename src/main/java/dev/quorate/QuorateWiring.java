@@ -107,7 +107,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 new SpaceFeature(shared, snapshots::save),
                 new PkiFeature(shared),
                 new HostsFeature(shared),
-                new AuditFeature(shared),
+                new AuditFeature(shared, recover.parser()),
                 new SandboxFeature(shared),
                 new DrillFeature(shared, snapshots::save, UpgradeFeature::withNewestRelease));
     }

@@ -8,8 +8,6 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.FileSettings;
 import dev.quorate.model.spec.file.PortableFile;
-import dev.quorate.session.audit.SecretLines;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +15,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -136,25 +132,11 @@ public record SharedFiles(Map<String, String> texts) {
     public SharedFiles forHosts(ClusterSpec cluster, String sharedName) {
         return only((name, text) -> !isClusterFile(name)
                         || new PortableFile(text).document().faults().isEmpty())
-                .map((name, text) ->
-                        isClusterFile(name) ? withoutSecrets(new PortableFile(text).withoutLocal(sharedName)) : text)
+                .map((name, text) -> isClusterFile(name)
+                        ? new PortableFile(text).withoutLocal(sharedName).text()
+                        : text)
                 .renamed(cluster.name(), sharedName)
                 .filtered(cluster, sharedName);
-    }
-
-    /** A password that was commented out is still a password. */
-    private static String withoutSecrets(PortableFile file) {
-        return Pattern.compile("(?m)^([^\"'#\\n]*(?:(?:\"[^\"\\n]*\"|'[^'\\n]*')[^\"'#\\n]*){0,20})(?<!\\S)(#.*)")
-                .matcher(file.text())
-                .replaceAll(line -> {
-                    // In a comment, a comma separates choices, and not a name from its value.
-                    byte[] comment = SecretLines.removedFrom(
-                            line.group(2).replace(',', '\0').getBytes(StandardCharsets.UTF_8));
-                    return Matcher.quoteReplacement(line.group(1)
-                            + new String(comment, StandardCharsets.UTF_8)
-                                    .replace('\0', ',')
-                                    .stripTrailing());
-                });
     }
 
     /** What may be used of these files from a host of {@code cluster}; empty if they must not be used at all. */

@@ -65,7 +65,7 @@ record InnerCommand(ParsedCommand parsed, Binder binder, SharedServices shared) 
     }
 
     SecretWords secrets() {
-        return new SecretWords(binder.catalog(), session().options().secrets(), false);
+        return new SecretWords(binder.catalog(), session().options().secrets());
     }
 
     /** {@code word} of the line, with {@code ***} in place of a secret. */

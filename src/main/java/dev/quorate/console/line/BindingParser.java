@@ -7,19 +7,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.springframework.shell.core.command.Command;
 
 /** Parses with the console's own lexer and declarations. */
-public record BindingParser(Binder binder) implements CommandParser {
+public record BindingParser(Supplier<Binder> binder) implements CommandParser {
+
+    public BindingParser(Binder binder) {
+        this(() -> binder);
+    }
 
     @Override
     public Optional<Command> parse(String text) {
         List<SourceText> lines = Lexer.lex(text).lines();
         try {
-            return lines.size() == 1 ? Optional.of(command(binder.bind(lines.getFirst()))) : Optional.empty();
+            return lines.size() == 1 ? Optional.of(command(binder.get().bind(lines.getFirst()))) : Optional.empty();
         } catch (BindException | OperatorException _) {
             return Optional.empty();
         }
+    }
+
+    @Override
+    public String harmless(String text) {
+        return new HarmlessLine(binder.get().catalog()).of(text);
     }
 
     private static Command command(ParsedCommand parsed) {

@@ -1,11 +1,8 @@
 package dev.quorate.console.line;
 
 import dev.quorate.kernel.command.Secrecy;
-import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.audit.SecretRule;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -21,31 +18,7 @@ public record SafeText(CommandCatalog catalog) {
      * @param rule says which values are secrets
      */
     public String of(String text, SecretRule rule) {
-        return new SecretWords(catalog, rule, false).without(text);
-    }
-
-    /** {@code line} without secrets, and with each value replaced by its length. */
-    public String withoutValues(SourceText line) {
-        Map<Word, String> shown = new SecretWords(catalog, SecretRule.DEFAULT, true).of(line);
-        List<String> words = new ArrayList<>();
-        for (Word word : line.words()) {
-            String length = SecretWords.length(word.text());
-            String seen = shown.getOrDefault(word, length);
-            words.add(length.equals(seen) ? length : Quoting.of(seen));
-        }
-        line.parts().forEach(part -> words.add(behind(part)));
-        return String.join(" ", words);
-    }
-
-    private String behind(LinePart part) {
-        List<String> words = new ArrayList<>();
-        words.add(part.operator().text());
-        for (Word word : part.words()) {
-            boolean shell = part.kind() == LinePart.Kind.SHELL;
-            words.add(
-                    shell ? new SecretWords(catalog, SecretRule.DEFAULT, true).ofShell(word) : Quoting.of(word.text()));
-        }
-        return String.join(" ", words);
+        return new SecretWords(catalog, rule).without(text);
     }
 
     /**

@@ -8,7 +8,6 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Secrecy;
 import dev.quorate.kernel.command.UndeclaredWords;
 import dev.quorate.kernel.command.ValueTypes;
-import dev.quorate.kernel.output.RawText;
 import dev.quorate.session.audit.SecretRule;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,9 +22,8 @@ import java.util.stream.Stream;
  * probably meant.
  *
  * @param rule decides by its key whether a value is secret
- * @param lengths whether every value is replaced by its length
  */
-public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengths) {
+public record SecretWords(CommandCatalog catalog, SecretRule rule) {
 
     /** How to show surplus arguments of {@code command}. They may be secret: a password may follow a user name. */
     public static Secrecy ofSurplus(CommandSpec command) {
@@ -77,7 +75,7 @@ public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengt
         return safe.toString();
     }
 
-    String ofShell(Word command) {
+    private String ofShell(Word command) {
         return Secrecy.SHELL.shown(command.text(), new WordContext("", this));
     }
 
@@ -166,11 +164,11 @@ public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengt
 
     /** A word of another program may be a whole command line, as in {@code host exec 'etcdctl --user a:b get c'}. */
     private String asCommandLine(Word word, String shown) {
-        if (word.text().chars().noneMatch(Character::isWhitespace) || shown.equals(length(word.text()))) {
+        if (word.text().chars().noneMatch(Character::isWhitespace)) {
             return shown;
         }
         String safe = Secrecy.SHELL.shown(without(shown));
-        return lengths || safe.equals(shown) ? safe : Secrecy.HIDDEN;
+        return safe.equals(shown) ? safe : Secrecy.HIDDEN;
     }
 
     private void show(List<Word> words, int start, int end, Secrecy secrecy, Map<Word, String> shown) {
@@ -178,30 +176,21 @@ public record SecretWords(CommandCatalog catalog, SecretRule rule, boolean lengt
             String before = String.join(
                     " ", words.subList(0, index).stream().map(Word::text).toList());
             Word word = words.get(index);
-            boolean compared = lengths && word.quoted() && secrecy.equals(Secrecy.CONDITION);
-            shown.put(word, compared ? length(word.text()) : secrecy.shown(word.text(), new WordContext(before, this)));
+            shown.put(word, secrecy.shown(word.text(), new WordContext(before, this)));
         }
-    }
-
-    /** The length of {@code value}, as shown in its place. */
-    public static String length(String value) {
-        return "(" + RawText.bytes(value).length + " bytes)";
     }
 
     private record WordContext(String before, SecretWords words) implements Secrecy.Line {
 
         @Override
         public String value(String key, String value) {
-            if (words.lengths) {
-                return length(value);
-            }
             return words.rule.hides(key) ? Secrecy.HIDDEN : Secrecy.NONE.shown(value);
         }
 
         @Override
         public String lines(String text) {
             String shown = words.without(text);
-            return words.lengths || shown.equals(text) ? shown : Secrecy.HIDDEN;
+            return shown.equals(text) ? shown : Secrecy.HIDDEN;
         }
     }
 

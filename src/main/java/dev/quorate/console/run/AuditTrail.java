@@ -5,6 +5,7 @@ import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.console.line.HarmlessLine;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.SafeText;
 import dev.quorate.kernel.command.ChangeTarget;
@@ -38,15 +39,15 @@ public final class AuditTrail {
     private record Recorded(String cluster, AuditEvent event, int status) {}
 
     private final Auditor auditor;
-    private final SafeText text;
+    private final HarmlessLine text;
     private @Nullable Recorded last;
     private Instant lastTime = Instant.MIN;
     private boolean complained;
 
-    /** @param text writes lines without their secrets */
+    /** @param text knows the commands */
     public AuditTrail(Auditor auditor, SafeText text) {
         this.auditor = auditor;
-        this.text = text;
+        this.text = new HarmlessLine(text.catalog());
     }
 
     /** Runs {@code work} and records it. Hidden commands that only read, such as completion, are not recorded. */
@@ -60,7 +61,7 @@ public final class AuditTrail {
         AuditEvent.Kind kind = reads ? AuditEvent.Kind.READ : AuditEvent.Kind.CHANGE;
         String cluster = reads ? session.shownName() : changedCluster(parsed, session);
         Instant start = auditor.clock().instant();
-        String shown = text.withoutValues(parsed.source());
+        String shown = text.of(parsed.source());
         if (!reads && effect == Effect.DESTROYS) {
             recordChange(
                     start, new Recorded(cluster, AuditEvent.of(AuditEvent.Kind.START, shown, List.of()), 0), error);

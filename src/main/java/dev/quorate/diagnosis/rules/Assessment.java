@@ -137,6 +137,7 @@ public record Assessment(
         if (!diagnosis.healthy()) {
             notes.add(AuditNote.STATE.of(FailedRepair.fingerprint(evidence)));
         }
-        return AuditEvent.of(AuditEvent.Kind.ASSESSMENT, condition().text(), notes);
+        return AuditEvent.of(AuditEvent.Kind.ASSESSMENT, condition().text(), notes)
+                .naming(evidence.members().stream().map(MemberEvidence::name).toList());
     }
 }

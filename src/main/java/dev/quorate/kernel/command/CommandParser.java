@@ -18,4 +18,9 @@ public interface CommandParser {
 
     /** Empty if {@code text} is not a valid command. */
     Optional<Command> parse(String text);
+
+    /** What is known to be harmless of the command {@code text}. */
+    default String harmless(String text) {
+        return Secrecy.HIDDEN;
+    }
 }

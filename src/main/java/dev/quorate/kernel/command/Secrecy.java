@@ -1,7 +1,7 @@
 package dev.quorate.kernel.command;
 
 /**
- * How much of a word is shown where its line is stored or repeated: in the history, the audit log, an echo, an error.
+ * How much of a word is shown where its line is stored or repeated: in the history, an echo, an error.
  * Arguments and flags declare it by their type.
  *
  * @param name shown in the list of what commands declare
@@ -40,7 +40,7 @@ public record Secrecy(String name, Rule rule) {
     /** A value that is stored under the key before it. */
     public static final Secrecy DATA = new Secrecy("data", (word, line) -> line.value(line.before(), word));
 
-    /** The words of a condition. Its quoted texts and the values of variables are left out of the audit log. */
+    /** The words of a condition. They are left out of the audit log. */
     public static final Secrecy CONDITION = new Secrecy("condition", NONE.rule());
 
     /** Command lines. Their words are shown as if the lines had been typed. */

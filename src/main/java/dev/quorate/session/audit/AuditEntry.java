@@ -14,6 +14,10 @@ import java.time.Instant;
  */
 public record AuditEntry(Instant time, String user, String cluster, AuditEvent event, int status, Duration took) {
 
+    AuditEntry with(AuditEvent other) {
+        return new AuditEntry(time, user, cluster, other, status, took);
+    }
+
     /** The fields as they are stored. */
     public Tree tree() {
         Tree.Builder fields = Tree.fields()

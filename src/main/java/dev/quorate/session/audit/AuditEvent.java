@@ -1,5 +1,6 @@
 package dev.quorate.session.audit;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -8,10 +9,11 @@ import java.util.Locale;
  *
  * @param plan identifies the run of a plan that this is part of; empty if there is none
  * @param host the host or member that it concerns; empty for a whole cluster
- * @param text the command line, the name of the plan or step, or the change; without secrets and values
+ * @param text the command line, the name of the plan or step, or the change
  * @param notes reasons and results, one sentence each
+ * @param names may stay in the notes; not stored
  */
-public record AuditEvent(Kind kind, String plan, String host, String text, List<String> notes) {
+public record AuditEvent(Kind kind, String plan, String host, String text, List<String> notes, List<String> names) {
 
     /** The kinds of event. */
     public enum Kind {
@@ -40,6 +42,29 @@ public record AuditEvent(Kind kind, String plan, String host, String text, List<
 
     public AuditEvent {
         notes = List.copyOf(notes);
+    }
+
+    public AuditEvent(Kind kind, String plan, String host, String text, List<String> notes) {
+        this(kind, plan, host, text, notes, List.of());
+    }
+
+    public AuditEvent naming(List<String> members) {
+        return new AuditEvent(kind, plan, host, text, notes, members);
+    }
+
+    /** The same with {@code shown} as its text, and with only the harmless words of its notes. */
+    public AuditEvent harmless(String shown, String cluster) {
+        List<String> known = new ArrayList<>(names);
+        known.addAll(List.of(cluster, host, shown));
+        HarmlessText words = HarmlessText.knowing(known);
+        return new AuditEvent(
+                kind,
+                plan,
+                host,
+                shown,
+                notes.stream()
+                        .map(note -> AuditNote.isCode(note) ? note : words.of(note))
+                        .toList());
     }
 
     /** An event outside a plan. */

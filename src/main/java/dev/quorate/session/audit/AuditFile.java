@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.CommandParser;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Reads an audit log line by line, beginning with its rotated files. Its methods throw {@link OperatorException} if the file cannot be read. */
@@ -32,16 +34,49 @@ public record AuditFile(Path path) {
     /** In bytes. A longer line is damaged, and the rest of it is not kept in memory. */
     private static final int MAX_LINE_LENGTH = 16 << 20;
 
-    /** Passes the entries to {@code reader} in the order in which they ended. Returns the number of damaged lines. */
-    public long read(Consumer<AuditEntry> reader) {
+    /**
+     * Passes the entries to {@code reader} in the order in which they ended. Returns the number of damaged lines.
+     *
+     * @param parser reduces the commands that an earlier release has recorded to what is harmless
+     */
+    public long read(CommandParser parser, Consumer<AuditEntry> reader) {
         ObjectMapper json = new ObjectMapper();
         AtomicLong damaged = new AtomicLong();
-        lines(_ -> {}, line -> parse(json, line).ifPresentOrElse(reader, damaged::incrementAndGet));
+        lines(
+                _ -> {},
+                line -> parse(json, line, entry -> harmless(entry, parser))
+                        .ifPresentOrElse(reader, damaged::incrementAndGet));
         return damaged.get();
     }
 
-    /** The entries in the last {@code bytes} of the newest file, in the order in which they ended; none if it cannot be read. */
+    private static AuditEntry harmless(AuditEntry entry, CommandParser parser) {
+        AuditEvent event = entry.event();
+        String text = switch (event.kind()) {
+            case READ, START, CHANGE -> parser.harmless(event.text());
+            case HOST ->
+                HarmlessText.knowing(List.of(entry.cluster(), event.host())).of(event.text());
+            case ASSESSMENT, PLAN, STEP, DONE -> HarmlessText.OF_NAMES.of(event.text());
+        };
+        return entry.with(event.harmless(text, entry.cluster()));
+    }
+
+    /**
+     * The entries in the last {@code bytes} of the newest file, in the order in which they ended; none if it cannot be read. They are for
+     * the operator alone, because recent failures have their whole errors.
+     */
     public List<AuditEntry> last(int bytes) {
+        List<AuditEntry> whole = last(new RecentFailures(path).file(), bytes);
+        return last(path, bytes).stream()
+                .map(entry -> whole.stream()
+                        .filter(failure -> failure.with(entry.event()).equals(entry)
+                                && failure.event().kind() == entry.event().kind()
+                                && failure.event().text().equals(entry.event().text()))
+                        .findFirst()
+                        .orElse(entry))
+                .toList();
+    }
+
+    private static List<AuditEntry> last(Path path, int bytes) {
         try (RandomAccessFile log = new RandomAccessFile(path.toFile(), "r")) {
             byte[] end = new byte[(int) Math.min(log.length(), bytes)];
             log.seek(log.length() - end.length);
@@ -49,7 +84,7 @@ public record AuditFile(Path path) {
             ObjectMapper json = new ObjectMapper();
             return new String(end, StandardCharsets.ISO_8859_1)
                     .lines()
-                    .flatMap(line -> parse(json, line).stream())
+                    .flatMap(line -> parse(json, line, UnaryOperator.identity()).stream())
                     .toList();
         } catch (IOException _) {
             return List.of(); // a console without a home has no log
@@ -159,16 +194,17 @@ public record AuditFile(Path path) {
         }
     }
 
-    private static Optional<AuditEntry> parse(ObjectMapper json, String line) {
+    private static Optional<AuditEntry> parse(ObjectMapper json, String line, UnaryOperator<AuditEntry> ifEarlier) {
         try {
             JsonNode fields = json.readTree(line.getBytes(StandardCharsets.ISO_8859_1));
-            return Optional.of(new AuditEntry(
+            var entry = new AuditEntry(
                     OffsetDateTime.parse(fields.path("time").asText()).toInstant(),
                     fields.path("user").asText(),
                     fields.path("cluster").asText(),
                     event(fields),
                     fields.path("status").asInt(),
-                    Duration.ofMillis(fields.path("milliseconds").asLong())));
+                    Duration.ofMillis(fields.path("milliseconds").asLong()));
+            return Optional.of(fields.has(ChainedLine.FORMAT) ? entry : ifEarlier.apply(entry));
         } catch (IOException | DateTimeException | IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -95,6 +95,10 @@ public final class AuditLog {
         }
     }
 
+    RecentFailures failures() {
+        return new RecentFailures(file);
+    }
+
     /** Whether the directory of the log exists. */
     boolean hasDirectory() {
         return Files.isDirectory(file.resolveSibling("."));

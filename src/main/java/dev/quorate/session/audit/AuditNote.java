@@ -46,6 +46,11 @@ public enum AuditNote {
         return Stream.of(STEPS, REMEDY, CAUSE, STATE).anyMatch(kind -> kind.labels(note));
     }
 
+    /** Whether {@code note} has only constants or a checksum. */
+    static boolean isCode(String note) {
+        return Stream.of(STEPS, CAUSE, STATE).anyMatch(kind -> kind.labels(note));
+    }
+
     private boolean labels(String note) {
         return note.startsWith(label);
     }

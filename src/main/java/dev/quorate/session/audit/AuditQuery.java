@@ -1,5 +1,6 @@
 package dev.quorate.session.audit;
 
+import dev.quorate.kernel.command.CommandParser;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -23,7 +24,7 @@ public record AuditQuery(Optional<String> cluster, Instant since, boolean all, i
     private record Position(Instant time, long number) {}
 
     /** The entries in the order in which they began. Reports to {@code notes} what is left out. */
-    public List<AuditEntry> on(AuditFile file, Consumer<String> notes) {
+    public List<AuditEntry> on(AuditFile file, CommandParser parser, Consumer<String> notes) {
         NavigableMap<Position, AuditEntry> newest =
                 new TreeMap<>(Comparator.comparing(Position::time).thenComparingLong(Position::number));
         AtomicLong matching = new AtomicLong();
@@ -33,7 +34,7 @@ public record AuditQuery(Optional<String> cluster, Instant since, boolean all, i
                 newest.pollFirstEntry();
             }
         };
-        long damaged = read(file, keep);
+        long damaged = read(file, parser, keep);
         if (damaged > 0) {
             notes.accept("Warning: damaged lines were skipped (%d); to find them, run audit verify".formatted(damaged));
         }
@@ -45,9 +46,9 @@ public record AuditQuery(Optional<String> cluster, Instant since, boolean all, i
     }
 
     /** Passes on the matching entries; the start of a line only if its end is missing. */
-    private long read(AuditFile file, Consumer<AuditEntry> reader) {
+    private long read(AuditFile file, CommandParser parser, Consumer<AuditEntry> reader) {
         Map<List<?>, AuditEntry> started = new LinkedHashMap<>();
-        long damaged = file.read(entry -> {
+        long damaged = file.read(parser, entry -> {
             if (!matches(entry)) {
                 return;
             }

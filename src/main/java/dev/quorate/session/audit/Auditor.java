@@ -20,12 +20,17 @@ import java.util.concurrent.ThreadLocalRandom;
 public record Auditor(AuditLog log, Clock clock, String user) {
 
     /**
-     * Records an event that began at {@code start} and ends now.
+     * Records an event that began at {@code start} and ends now. Its text must be harmless; its notes may quote anything.
      *
      * @throws IOException if the log cannot be written
      */
     public void record(Instant start, String cluster, AuditEvent event, int status) throws IOException {
-        log.record(new AuditEntry(start, user, cluster, event, status, Duration.between(start, clock.instant())));
+        var entry = new AuditEntry(start, user, cluster, event, status, Duration.between(start, clock.instant()));
+        boolean plain = event.notes().isEmpty();
+        log.record(plain ? entry : entry.with(event.harmless(event.text(), cluster)));
+        if (event.kind() == AuditEvent.Kind.CHANGE && AuditNote.ERROR.in(event).isPresent()) {
+            log.failures().add(entry);
+        }
     }
 
     /**

@@ -14,6 +14,9 @@ import java.nio.charset.StandardCharsets;
  */
 record ChainedLine(String body, String hash) {
 
+    /** Entries without this field are of releases that removed only what looked like a secret. */
+    static final String FORMAT = "format";
+
     private static final String OPENING = ",\"hash\":\"";
     private static final String CLOSING = "\"}";
 
@@ -24,7 +27,8 @@ record ChainedLine(String body, String hash) {
     static ChainedLine after(String previous, AuditEntry entry) {
         ByteArrayOutputStream json = new ByteArrayOutputStream();
         new JsonRenderer(json::writeBytes, true).write(entry.tree());
-        String body = json.toString(StandardCharsets.ISO_8859_1).substring(0, json.size() - 1);
+        String body =
+                json.toString(StandardCharsets.ISO_8859_1).substring(0, json.size() - 1) + ",\"" + FORMAT + "\":2";
         return new ChainedLine(body, hash(previous, body));
     }
 

@@ -27,7 +27,7 @@ public record PlanAudit(Auditor auditor, String cluster, String id) implements P
 
     @Override
     public void planStarted(Plan plan) {
-        record(new AuditEvent(Kind.PLAN, id, "", plan.name(), List.of()), 0, Duration.ZERO);
+        record(new AuditEvent(Kind.PLAN, id, "", HarmlessText.OF_NAMES.of(plan.name()), List.of()), 0, Duration.ZERO);
     }
 
     @Override
@@ -35,7 +35,8 @@ public record PlanAudit(Auditor auditor, String cluster, String id) implements P
         if (outcome.changed() || outcome.failure().isPresent()) {
             Step step = outcome.step();
             record(
-                    new AuditEvent(Kind.STEP, id, step.target(), step.title(), notes(outcome)),
+                    new AuditEvent(
+                            Kind.STEP, id, step.target(), HarmlessText.OF_NAMES.of(step.title()), notes(outcome)),
                     outcome.failure().map(FailureException::exitStatus).orElse(0),
                     outcome.took());
         }
@@ -43,7 +44,15 @@ public record PlanAudit(Auditor auditor, String cluster, String id) implements P
 
     @Override
     public void planFinished(PlanReport report, Duration took) {
-        record(new AuditEvent(Kind.DONE, id, "", report.plan().name(), List.of()), 0, Duration.ZERO);
+        record(
+                new AuditEvent(
+                        Kind.DONE,
+                        id,
+                        "",
+                        HarmlessText.OF_NAMES.of(report.plan().name()),
+                        List.of()),
+                0,
+                Duration.ZERO);
     }
 
     private static List<String> notes(StepOutcome outcome) {

@@ -1,15 +1,12 @@
 package dev.quorate.session.audit;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Removes secrets from configuration files, units and logs: private keys, logins in URLs, and what follows a name that says that
- * its value is secret, up to the end of the line.
+ * Removes what looks like a secret from an error of etcd before it is shown to the operator: logins in URLs, and the value of a
+ * variable or flag whose name suggests a secret. That is a guess. What is meant for others goes through {@link HarmlessText}.
  */
 public final class SecretLines {
 
@@ -25,36 +22,19 @@ public final class SecretLines {
 
     private SecretLines() {}
 
-    public static byte[] removedFrom(byte[] text) {
-        List<String> lines = new ArrayList<>();
-        boolean key = false;
-        for (String line : new String(text, StandardCharsets.UTF_8).lines().toList()) {
-            boolean begins = line.contains("-----BEGIN") && line.contains("PRIVATE KEY");
-            if (begins) {
-                lines.add(REMOVED);
-            }
-            key |= begins;
-            if (!key) {
-                lines.add(removedFrom(line, "[=:,]"));
-            }
-            key &= !line.contains("-----END");
-        }
-        return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
-    }
-
     /** For an error that is quoted. There, a colon is followed by a reason and not by a value. */
     public static String removedFromError(String error) {
         String first =
                 error.contains("=") ? FURTHER_LINES.matcher(error).replaceFirst(" (further lines removed)") : error;
-        return removedFrom(first, "=");
+        return removedFrom(first);
     }
 
-    private static String removedFrom(String line, String separator) {
+    private static String removedFrom(String line) {
         String open = LOGIN.matcher(line).replaceAll("://" + REMOVED + "@");
         Matcher name = NAME.matcher(open);
         while (name.find()) {
             if (isSecret(name.group(1))
-                    && (name.group(2).strip().matches(separator)
+                    && (name.group(2).strip().equals("=")
                             || (name.group(2).isBlank() && name.group(1).startsWith("-")))) {
                 return open.substring(0, name.end()) + REMOVED;
             }

@@ -31,7 +31,7 @@ class SharedFilesTest {
         var local = new SharedFiles(Map.of(
                 "cluster.yaml", FILE + """
                             host: PRIVATE-alias
-                        # why we pin it
+                        # root has PRIVATE
                         etcd: {version: 3.6.16, source: /PRIVATE/etcd} # password: PRIVATE
                         ssh:
                           identity: /PRIVATE/key
@@ -52,13 +52,7 @@ class SharedFilesTest {
 
         assertThat(sent.toString())
                 .doesNotContain("PRIVATE")
-                .contains(
-                        "# why we pin it",
-                        "source: present",
-                        "snapshot-count: 7",
-                        "rclone:s3:bucket",
-                        "etcd1:/backups",
-                        "keep=7");
+                .contains("source: present", "snapshot-count: 7", "rclone:s3:bucket", "etcd1:/backups", "keep=7");
         assertThat(sent.fromHost(CLUSTER, "prod")).contains(sent);
     }
 
@@ -123,7 +117,7 @@ class SharedFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"service:\n  open-files:\n", "    service:\n", "certificates:\n  peer-authority:\n"})
-    void aFileAsAdoptionWritesItComesBackUnchanged(String empty) {
+    void aFileAsAdoptionWritesItComesBackWithTheSameSettings(String empty) {
         String adopted =
                 SpecWriter.write(new PortableFile(FILE + empty).document().spec(), "");
 
@@ -132,8 +126,8 @@ class SharedFilesTest {
 
         assertThat(sent.fromHost(CLUSTER, "prod")
                         .flatMap(SharedFiles::clusterFile)
-                        .map(PortableFile::text))
-                .contains(adopted);
+                        .map(file -> file.document().spec()))
+                .contains(new PortableFile(adopted).document().spec());
     }
 
     @Test

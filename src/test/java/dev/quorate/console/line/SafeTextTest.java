@@ -116,11 +116,12 @@ class SafeTextTest {
                 "put 'a b' -- -c | put 'a b' -- (2 bytes)",
                 "--user root:x put /secret/x hunter2 | --user root:*** put /secret/x (7 bytes)",
                 "txn --compare 'value(\"a\") = \"b\"' --then 'put a b' | "
-                        + "txn --compare 'value(\"a\") = (3 bytes)' --then 'put a (1 bytes)'",
+                        + "txn --compare *** --then 'put a (1 bytes)'",
                 "del a --prefix | del a --prefix",
             })
     void saysOfValuesOnlyHowLongTheyAreWhereALineIsAudited(String typed, String kept) {
-        assertThat(text.withoutValues(Lexer.lex(typed).lines().getFirst())).isEqualTo(kept);
+        assertThat(new HarmlessLine(text.catalog()).of(Lexer.lex(typed).lines().getFirst()))
+                .isEqualTo(kept);
     }
 
     @ParameterizedTest
@@ -208,7 +209,32 @@ class SafeTextTest {
             })
     void hidesSecretsInACommandLineThatIsOneWord(String typed) {
         assertThat(text.of(typed, SecretRule.DEFAULT)).doesNotContain("hunter2").matches(SafeText::lacksSecret);
-        assertThat(text.withoutValues(Lexer.lex(typed).lines().getFirst())).doesNotContain("hunter2");
+        assertThat(new HarmlessLine(text.catalog()).of(Lexer.lex(typed).lines().getFirst()))
+                .doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            quoteCharacter = '^',
+            value = {
+                "!AWS_SECRET_ACCESS_KEY=Zq7 true ~ '!' ***",
+                "version | cat - # Zq7 ~ version | ***",
+                "version | grep -v Zq7 ~ version | ",
+                "audit show | where user == Zq7 ~ audit show | where ***",
+                "host exec --hosts a.invalid --dry-run 'RCLONE_CONFIG_PASS=Zq7 true' ~ host exec --hosts a.invalid --dry-run ***",
+                "lock job -- mysql -pZq7 ~ lock job -- *** ***",
+                "watch /app -- notify Zq7 ~ watch /app -- *** ***",
+                "put /app/config Zq7 ~ put /app/config (3 bytes)",
+                "snapshot list :s3,secret_access_key=Zq7:bucket ~ snapshot list ***",
+                "snapshot schedule nowhere --upload remote,pass=Zq7:bucket ~ snapshot schedule nowhere --upload ***",
+                "snapshot list https://ann:Zq7@host ~ snapshot list ***",
+                "cluster up nowhere --option discovery-token=Zq7 ~ cluster up nowhere --option discovery-token=***",
+                "cluster up nowhere --option snapshot-count=5 --sudo-password-env Zq7 ~ --option snapshot-count=5 --sudo-password-env ***",
+                "run missing.txt --set a=Zq7 ~ run missing.txt --set ***",
+            })
+    void recordsOnlyArgumentsOfHarmlessTypes(String line, String recorded) {
+        assertThat(new HarmlessLine(text.catalog()).of(line)).contains(recorded).doesNotContain("Zq7");
     }
 
     @Test
@@ -228,6 +254,7 @@ class SafeTextTest {
             })
     void hidesTheSecretsOfEtcdctlWithinAShellCommand(String line) {
         assertThat(text.of(line, SecretRule.DEFAULT)).doesNotContain("hunter2").matches(SafeText::lacksSecret);
-        assertThat(text.withoutValues(Lexer.lex(line).lines().getFirst())).doesNotContain("hunter2");
+        assertThat(new HarmlessLine(text.catalog()).of(Lexer.lex(line).lines().getFirst()))
+                .doesNotContain("hunter2");
     }
 }

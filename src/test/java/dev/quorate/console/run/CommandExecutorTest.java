@@ -211,9 +211,10 @@ class CommandExecutorTest {
         assertThat(lines).hasSize(3);
         assertThat(lines.get(0)).contains("\"kind\":\"read\",\"line\":\"get k\"");
         assertThat(lines.get(1))
-                .startsWith("{\"time\":\"2026-01-02T03:04:05Z\",\"user\":\"ann\",\"cluster\":\"127.0.0.1:2379\","
-                        + "\"kind\":\"change\","
-                        + "\"line\":\"put k (9 bytes) --user root:***\",\"status\":0,\"milliseconds\":0,\"hash\":");
+                .startsWith(
+                        "{\"time\":\"2026-01-02T03:04:05Z\",\"user\":\"ann\",\"cluster\":\"127.0.0.1:2379\","
+                                + "\"kind\":\"change\","
+                                + "\"line\":\"put k (9 bytes) --user root:***\",\"status\":0,\"milliseconds\":0,\"format\":2,\"hash\":");
         assertThat(lines.get(2)).contains("\"kind\":\"read\",\"line\":\"member remove x --dry-run\"");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(shell.audit())))
                 .isEqualTo("rw-------");

@@ -45,7 +45,7 @@ class AuditFileTest {
             Files.write(file, changed);
 
             assertThat(verify().problems()).as("byte %d", index).isNotEmpty();
-            assertThat(new AuditFile(file).read(_ -> {})).isLessThan(3);
+            assertThat(new AuditFile(file).read(_ -> Optional.empty(), _ -> {})).isLessThan(3);
         }
     }
 
@@ -116,7 +116,7 @@ class AuditFileTest {
 
         record("put b");
 
-        assertThat(texts()).containsExactly("del a", "put b");
+        assertThat(texts()).containsExactly("***", "put b");
         assertThat(verify())
                 .extracting(ChainReport::older, ChainReport::entries, ChainReport::problems)
                 .containsExactly(1L, 1L, List.of());
@@ -132,7 +132,8 @@ class AuditFileTest {
 
     private List<String> texts() {
         List<String> texts = new ArrayList<>();
-        new AuditFile(file).read(entry -> texts.add(entry.event().text()));
+        new AuditFile(file)
+                .read(_ -> Optional.empty(), entry -> texts.add(entry.event().text()));
         return texts;
     }
 }

@@ -79,7 +79,7 @@ class AuditRotationTest {
         record("a", "b", "c");
         List<String> read = new ArrayList<>();
 
-        new AuditFile(file("")).read(entry -> {
+        new AuditFile(file("")).read(_ -> Optional.empty(), entry -> {
             if (read.isEmpty()) {
                 assertThatCode(() -> record("d", "e")).doesNotThrowAnyException();
             }
@@ -124,7 +124,8 @@ class AuditRotationTest {
 
     private void assertIntact(String... lines) {
         List<String> read = new ArrayList<>();
-        new AuditFile(file("")).read(entry -> read.add(entry.event().text()));
+        new AuditFile(file(""))
+                .read(_ -> Optional.empty(), entry -> read.add(entry.event().text()));
         assertThat(read).containsExactly(lines);
         assertThat(problems()).isEmpty();
     }

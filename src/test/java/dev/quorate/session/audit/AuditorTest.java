@@ -22,7 +22,7 @@ class AuditorTest {
     private Path home;
 
     @Test
-    void keepsHostClusterWholeCommandWithoutSecretsAndHowItEnded() throws Exception {
+    void keepsHostClusterHarmlessWordsOfTheCommandAndHowItEnded() throws Exception {
         ShellCommand command = ShellCommand.changes("sh", "-c", "first\nsecond", "sh", "--password", "hidden");
         Host audited =
                 Auditors.in(home).plan("prod").audited(new FakeHost("etcd1").answering(command.line(), 7, "", "no"));
@@ -33,7 +33,7 @@ class AuditorTest {
         List<String> lines = Files.readAllLines(home.resolve("audit.jsonl"));
         assertThat(lines.get(0))
                 .contains("\"cluster\":\"prod\"", "\"host\":\"etcd1\"", "\"status\":7", "\"milliseconds\":")
-                .contains("run sh -c 'first\\nsecond' sh --password '***'")
+                .contains("run sh -c '***' sh --password '***'")
                 .doesNotContain("hidden");
         assertThat(lines.get(1)).contains("write /etc/a (0644)", "\"status\":0");
     }

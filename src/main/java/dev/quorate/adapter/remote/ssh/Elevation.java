@@ -35,7 +35,8 @@ sealed interface Elevation {
 
     /** Whether the host has rejected the password since, as after a change of it. */
     default boolean isOutdated() {
-        return this instanceof Password(SudoPassword password, String host) && password.rejectedFor(host).isPresent();
+        return this instanceof Password(SudoPassword password, String host)
+                && password.rejectedFor(host).isPresent();
     }
 
     /** Prints how the user can become root: {@code root}, {@code free}, {@code asks}, {@code terminal}, {@code fails} or {@code none}. */

@@ -151,7 +151,8 @@ record Elevator(Secrets secrets, SudoPasswords passwords) {
     }
 
     /** The host that has rejected the password, if any. If the user may not use sudo at all, this throws instead of asking again. */
-    private Optional<String> rejection(Runner runner, Elevation.Password password, SshHop end) throws InterruptedException {
+    private Optional<String> rejection(Runner runner, Elevation.Password password, SshHop end)
+            throws InterruptedException {
         try {
             runner.runInSession(ShellCommand.reads("true"), password).orThrow();
             return Optional.empty();

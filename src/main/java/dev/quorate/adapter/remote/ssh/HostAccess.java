@@ -34,7 +34,9 @@ final class HostAccess {
         connecting.lockInterruptibly();
         try {
             Open usable = open;
-            if (usable == null || !usable.runner().isOpen() || usable.elevation().isOutdated()) {
+            if (usable == null
+                    || !usable.runner().isOpen()
+                    || usable.elevation().isOutdated()) {
                 close();
                 usable = connector.run();
                 open = usable;

@@ -1,6 +1,5 @@
 package dev.quorate.adapter.remote.ssh;
 
-import java.nio.charset.StandardCharsets;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
@@ -8,6 +7,7 @@ import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -56,7 +56,8 @@ final class HostSession implements HostProcess {
     /** Starts a command that reports its process group, and whose output is checked for its end and its length. */
     static HostSession run(Transport transport, Elevation elevation, ShellCommand command, Runnable makeRoom)
             throws IOException, InterruptedException {
-        return new HostSession(elevation.start(transport, BEGIN + REPORT_GROUP + MEASURE, words(command), makeRoom), true);
+        return new HostSession(
+                elevation.start(transport, BEGIN + REPORT_GROUP + MEASURE, words(command), makeRoom), true);
     }
 
     /** Starts a command that has a protocol of its own. No byte of its output is held back. */

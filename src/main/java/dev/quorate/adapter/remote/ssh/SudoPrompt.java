@@ -85,15 +85,20 @@ final class SudoPrompt {
 
     private String message() {
         String text = new String(printed.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-        return PROMPT.matcher(text).replaceAll("").replaceAll("[\\s\\p{Cc}]+", " ").strip();
+        return PROMPT.matcher(text)
+                .replaceAll("")
+                .replaceAll("[\\s\\p{Cc}]+", " ")
+                .strip();
     }
 
     private void end(HostProcess process, FutureTask<Boolean> reading) throws InterruptedException {
         List<MatchResult> prompts = prompts();
         try (process) {
             if (prompts.size() > 1 || (prompts.size() == 1 && !reading.isDone())) {
-                try (HostProcess kill = transport.start("kill -9 " + prompts.getLast().group(1), makeRoom)) {
-                    new ProcessStreams(new CollectedOutput()).transfer(kill, InputStream.nullInputStream(), KILL_TIMEOUT);
+                try (HostProcess kill =
+                        transport.start("kill -9 " + prompts.getLast().group(1), makeRoom)) {
+                    new ProcessStreams(new CollectedOutput())
+                            .transfer(kill, InputStream.nullInputStream(), KILL_TIMEOUT);
                 }
             }
         } catch (IOException | TimeoutException _) {

@@ -5,6 +5,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
@@ -24,7 +25,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** {@code audit show} and {@code audit verify}. */
-record AuditCommands(StateDirectory stateDirectory, Clock clock) implements CommandGroup {
+record AuditCommands(StateDirectory stateDirectory, CommandParser parser, Clock clock) implements CommandGroup {
 
     private static final Argument<Optional<String>> ANY_CLUSTER =
             Argument.optional("name", AuditFlags.CLUSTER, "the cluster (default: all)");
@@ -43,7 +44,7 @@ record AuditCommands(StateDirectory stateDirectory, Clock clock) implements Comm
         return List.of(
                 CommandSpec.named("audit show", "Shows who changed what, according to the audit log")
                         .details("""
-                        The audit log records every command, plan, step and change to a host that was made with this state directory. It contains no secrets or values. Times are in UTC.
+                        The audit log records every command, plan, step and change to a host that was made with this state directory. It has names, keys and paths, but no values, passwords or shell commands; *** marks what was left out. Times are in UTC.
                           audit show
                           audit show prod --since 2h --all""")
                         .arguments(ANY_CLUSTER)
@@ -61,7 +62,7 @@ record AuditCommands(StateDirectory stateDirectory, Clock clock) implements Comm
         Instant since = invocation.get(SINCE).map(clock.instant()::minus).orElse(Instant.MIN);
         AuditQuery query = new AuditQuery(
                 invocation.get(ANY_CLUSTER), since, invocation.get(AuditFlags.ALL), invocation.get(LIMIT));
-        invocation.print(new AuditView(query.on(file(invocation), invocation::note)));
+        invocation.print(new AuditView(query.on(file(invocation), parser, invocation::note)));
     }
 
     private void verify(Invocation invocation) {

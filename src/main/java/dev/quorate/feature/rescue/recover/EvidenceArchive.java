@@ -20,12 +20,15 @@ import dev.quorate.diagnosis.collect.AssessedCluster;
 import dev.quorate.diagnosis.collect.HostAnswers;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.format.snapshot.TarFile;
+import dev.quorate.kernel.command.Secrecy;
+import dev.quorate.kernel.output.JsonRenderer;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.Surface;
+import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import dev.quorate.kernel.output.ViewWriter;
 import dev.quorate.model.nodeconfig.RenderedFile;
-import dev.quorate.session.audit.SecretLines;
+import dev.quorate.session.audit.HarmlessText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -35,13 +38,15 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Saves what is known about a broken cluster in one file, before anything is repaired.
+ * Saves what is known about a broken cluster in one file, before anything is repaired. The file is meant for others, so every entry
+ * has only what is known to be harmless.
  *
  * @param working stops while the operator answers a question
  */
@@ -58,14 +63,16 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
 
     /** Writes the archive. A host that does not answer is left out; its file says why. */
     void save(AssessedCluster cluster, Assessment assessment, Path file) throws InterruptedException {
-        Map<String, HostReply<MemberDiagnostics>> diagnostics =
-                cluster.known().isPresent() ? diagnostics(cluster.known().get()) : Map.of();
+        var evidence = new EvidenceView(assessment.evidence());
+        Map<String, HostReply<MemberDiagnostics>> diagnostics = cluster.known().isPresent()
+                ? diagnostics(cluster.known().get(), new HarmlessFiles(evidence.words()))
+                : Map.of();
         Instant now = clock.instant();
         try {
             PrivateFiles.createDirectory(file.toAbsolutePath().resolveSibling(""));
             AtomicFile.replace(file, draft -> {
                 try (TarFile archive = new TarFile(Channels.newOutputStream(PrivateFiles.open(draft)), now)) {
-                    write(archive, assessment, diagnostics);
+                    write(archive, assessment, evidence, diagnostics);
                 }
             });
         } catch (IOException e) {
@@ -78,28 +85,56 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
         }
     }
 
-    private Map<String, HostReply<MemberDiagnostics>> diagnostics(KnownCluster cluster) throws InterruptedException {
+    private Map<String, HostReply<MemberDiagnostics>> diagnostics(KnownCluster cluster, HarmlessFiles harmless)
+            throws InterruptedException {
         try (Hosts open = hosts.open(cluster.spec())) {
             List<NodeLayout> layouts = cluster.layouts(member -> new ReadOnlyHost(open.of(member)));
-            return HostAnswers.await(layouts, working, TIMEOUT, MemberDiagnostics::of);
+            return HostAnswers.await(layouts, working, TIMEOUT, layout -> MemberDiagnostics.of(layout, harmless));
         }
     }
 
     private static void write(
-            TarFile archive, Assessment assessment, Map<String, HostReply<MemberDiagnostics>> diagnostics)
+            TarFile archive,
+            Assessment assessment,
+            EvidenceView evidence,
+            Map<String, HostReply<MemberDiagnostics>> diagnostics)
             throws IOException {
         View view = new AssessmentView(assessment);
         archive.add("version.txt", text(ProgramVersion.description()));
-        archive.add("assessment.txt", written(view, OutputFormat.TABLE));
-        archive.add("assessment.json", written(view, OutputFormat.JSON));
-        archive.add("evidence.json", written(new EvidenceView(assessment.evidence()), OutputFormat.JSON));
+        HarmlessText words = evidence.words();
+        archive.add(
+                "assessment.txt",
+                text(words.of(new String(written(view, OutputFormat.TABLE), StandardCharsets.UTF_8).stripTrailing())));
+        var json = new ByteArrayOutputStream();
+        new JsonRenderer(json::writeBytes, false).write(harmless(view.tree(), words));
+        archive.add("assessment.json", text(json.toString(StandardCharsets.UTF_8)));
+        archive.add("evidence.json", written(evidence, OutputFormat.JSON));
         for (Map.Entry<String, HostReply<MemberDiagnostics>> member : diagnostics.entrySet()) {
             HostReply<MemberDiagnostics> answer = member.getValue();
-            MemberDiagnostics found = answer.value().orElseGet(() -> MemberDiagnostics.missing(answer.problem()));
+            MemberDiagnostics found =
+                    answer.value().orElseGet(() -> MemberDiagnostics.missing(words.of(answer.problem())));
             for (Map.Entry<String, byte[]> each : found.files().entrySet()) {
                 archive.add(member.getKey() + "/" + each.getKey(), each.getValue());
             }
         }
+    }
+
+    private static Tree harmless(Tree tree, HarmlessText words) {
+        return switch (tree) {
+            case Tree.Text(String text) -> Tree.of(words.of(text));
+            case Tree.Binary _ -> Tree.of(Secrecy.HIDDEN);
+            case Tree.Array array -> {
+                List<Tree> items = new ArrayList<>();
+                array.items().forEach(item -> items.add(harmless(item, words)));
+                yield Tree.array(items);
+            }
+            case Tree.Fields fields -> {
+                Tree.Builder kept = Tree.fields();
+                fields.entries().forEach(field -> kept.put(field.getKey(), harmless(field.getValue(), words)));
+                yield kept.build();
+            }
+            case Tree.Number _, Tree.Bool _, Tree.Null _ -> tree;
+        };
     }
 
     private static byte[] written(View view, OutputFormat format) {
@@ -117,28 +152,29 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
 
         private static final int LOG_LINES = 5000;
 
-        static MemberDiagnostics of(NodeLayout layout) throws InterruptedException {
+        static MemberDiagnostics of(NodeLayout layout, HarmlessFiles harmless) throws InterruptedException {
             Node node = layout.node();
             Host host = layout.host();
             Map<String, byte[]> files = new LinkedHashMap<>();
-            String log = String.join("\n", host.services().logTail(node.service(), LOG_LINES));
-            files.put("log.txt", SecretLines.removedFrom(text(log)));
+            files.put("log.txt", text(harmless.log(host.services().logTail(node.service(), LOG_LINES))));
             files.put(
                     "data-directory.txt",
                     host.run(ShellCommand.reads("ls", "-lanR", node.dataDirectory()))
                             .output());
             Optional<Path> configuration = layout.configurationFile().map(RenderedFile::path);
             if (configuration.isPresent()) {
-                add(files, host, configuration.get());
+                add(files, host, configuration.get(), harmless);
             }
-            add(files, host, layout.spec().service().file());
+            add(files, host, layout.spec().service().file(), harmless);
             return new MemberDiagnostics(files);
         }
 
-        private static void add(Map<String, byte[]> files, Host host, Path file) throws InterruptedException {
+        private static void add(Map<String, byte[]> files, Host host, Path file, HarmlessFiles harmless)
+                throws InterruptedException {
             Optional<PresentFile> present = host.files().present(file);
-            present.ifPresent(
-                    found -> files.put(String.valueOf(file.getFileName()), SecretLines.removedFrom(found.content())));
+            present.ifPresent(found -> files.put(
+                    String.valueOf(file.getFileName()),
+                    text(harmless.configuration(new String(found.content(), StandardCharsets.UTF_8)))));
         }
 
         /** For a host that does not answer. */

@@ -75,7 +75,7 @@ record RecoverCommands(
                         .runs(this::recover),
                 command("recover collect", "Saves logs, configurations and status of a cluster in one file")
                         .details("""
-                    Run this command before you repair anything, so that you can find the cause later. The archive (tar.gz) contains the diagnosis of recover and, for each host, the end of etcd's log, its configuration without secrets, its unit and a listing of the data directory. The file evidence.json has everything that the diagnosis is based on, for a bug report; its format can change. Only you can read the file.
+                    Run this command before you repair anything, so that you can find the cause later. The archive (tar.gz) contains the diagnosis of recover and, for each host, the end of etcd's log, its configuration, its unit and a listing of the data directory. Of these, only what is known to be harmless is kept: names, addresses, paths, numbers, known options and the words of known messages. The rest is replaced with ***, so copy the original log too if you need it for yourself. The file evidence.json has everything that the diagnosis is based on, for a bug report; its format can change. Only you can read the file.
 
                       recover collect
                       recover collect prod --to /srv/cases/prod.tar.gz""")

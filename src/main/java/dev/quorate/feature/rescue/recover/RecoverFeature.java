@@ -54,7 +54,11 @@ public record RecoverFeature(
                 new RecoverCommands(clusters, this::assessments, this::repair, archive(), shared.clock()),
                 new RunbookCommands(new ClusterChoice(shared.stateDirectory(), shared.sessions())),
                 new TimelineCommands(
-                        shared.stateDirectory(), shared.sessions(), new SharedTimeline(shared), shared.clock()));
+                        shared.stateDirectory(),
+                        shared.sessions(),
+                        new SharedTimeline(shared),
+                        parser,
+                        shared.clock()));
     }
 
     @Override

@@ -10,8 +10,10 @@ import dev.quorate.cluster.shared.SharedFiles;
 import dev.quorate.cluster.shared.SharedRecord;
 import dev.quorate.diagnosis.collect.HostAnswers;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.audit.AuditEntry;
 import dev.quorate.session.audit.AuditEvent;
+import dev.quorate.session.audit.HarmlessText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -37,10 +39,12 @@ public record SharedTimeline(SharedServices shared) {
             return own;
         }
         String console = shared.operations().access().console(cluster.get());
+        List<String> members =
+                cluster.get().spec().members().stream().map(NodeSpec::name).toList();
         Deque<AuditEntry> others = changes(cluster.get(), notes).stream()
                 .filter(change ->
                         !change.console().equals(console) && !change.time().isBefore(since))
-                .map(change -> entry(change, name))
+                .map(change -> entry(change, name, members))
                 .collect(Collectors.toCollection(ArrayDeque::new));
         List<AuditEntry> all = new ArrayList<>();
         for (AuditEntry entry : own) {
@@ -78,7 +82,7 @@ public record SharedTimeline(SharedServices shared) {
         }
     }
 
-    private static AuditEntry entry(RecordedChange change, String cluster) {
+    private static AuditEntry entry(RecordedChange change, String cluster, List<String> members) {
         List<String> details = change.details().isEmpty() ? List.of() : List.of(change.details());
         AuditEvent event = switch (change.outcome()) {
             case STARTED -> AuditEvent.of(AuditEvent.Kind.START, change.command(), details);
@@ -89,7 +93,7 @@ public record SharedTimeline(SharedServices shared) {
                 change.time(),
                 change.by(),
                 cluster,
-                event,
+                event.naming(members).harmless(HarmlessText.OF_NAMES.of(event.text()), cluster),
                 change.outcome() == RecordedChange.Outcome.STOPPED ? 1 : 0,
                 change.took());
     }

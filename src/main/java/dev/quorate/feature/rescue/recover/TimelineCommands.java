@@ -6,6 +6,7 @@ import dev.quorate.base.time.DurationText;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
+import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
@@ -24,7 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code recover timeline}. */
-public record TimelineCommands(StateDirectory stateDirectory, Sessions sessions, SharedTimeline others, Clock clock)
+public record TimelineCommands(
+        StateDirectory stateDirectory, Sessions sessions, SharedTimeline others, CommandParser parser, Clock clock)
         implements CommandGroup {
 
     private static final Argument<Optional<String>> ONE_CLUSTER =
@@ -66,7 +68,7 @@ public record TimelineCommands(StateDirectory stateDirectory, Sessions sessions,
 
     private List<AuditEntry> entries(Invocation invocation, AuditQuery query, String cluster, Instant since)
             throws InterruptedException {
-        List<AuditEntry> own = query.on(file(invocation), invocation::note);
+        List<AuditEntry> own = query.on(file(invocation), parser, invocation::note);
         return invocation.given(AuditFlags.FILE) ? own : others.addTo(own, cluster, since, invocation::note);
     }
 

@@ -5,7 +5,6 @@ import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -46,9 +45,9 @@ public record PortableFile(String text) {
                 .with(SOURCE, hasLocalSource(all) ? PRESENT : all.get(SOURCE));
     }
 
-    /** This file with only the shared settings, for the cluster {@code name}. */
+    /** A file with only the shared settings, for the cluster {@code name}. It is written anew, because a comment may contain anything. */
     public PortableFile withoutLocal(String name) {
-        return edited(shared(), new FileSettings(Map.of(NAME, YamlWriter.of(name))));
+        return new PortableFile("name: " + YamlWriter.of(name) + "\n").with(shared());
     }
 
     /** This file with the local settings and the name that {@code own} has. */
@@ -104,10 +103,8 @@ public record PortableFile(String text) {
     public boolean isSafeFor(ClusterSpec own) {
         try {
             ClusterSpec spec = document().spec();
-            String name = "name: " + YamlWriter.of(spec.name()) + "\n";
             return spec.service().manager() == own.service().manager()
-                    && spec.equals(
-                            new PortableFile(name).with(shared()).document().spec());
+                    && spec.equals(withoutLocal(spec.name()).document().spec());
         } catch (OperatorException _) {
             return false;
         }

@@ -138,22 +138,27 @@ class RealHostIT {
         names.forEach(this::countAttempts);
         try {
             for (int line = 0; line < 2; line++) {
-                passwords.during(given("wrong"), () -> both.forEach(host -> assertThatThrownBy(() -> user(host))
-                        .hasMessageMatching("sudo for " + name + " .* rejected the password from a file")));
+                passwords.during(
+                        given("wrong"),
+                        () -> both.forEach(host -> assertThatThrownBy(() -> user(host))
+                                .hasMessageMatching("sudo for " + name + " .* rejected the password from a file")));
             }
 
             assertThat(names.stream().map(this::attempts)).containsExactly(1L, 0L);
-            passwords.during(given("ops-password"), () -> assertThat(user(both.getFirst())).isEqualTo("root"));
+            passwords.during(
+                    given("ops-password"),
+                    () -> assertThat(user(both.getFirst())).isEqualTo("root"));
 
             hosts.run(name, "sh", "-c", "echo ops:changed | chpasswd");
             for (int session = 0; session < 3; session++) {
-                assertThatThrownBy(() -> both.getFirst().run(ShellCommand.reads("cat").withInput(new byte[100_000])))
+                assertThatThrownBy(() ->
+                                both.getFirst().run(ShellCommand.reads("cat").withInput(new byte[100_000])))
                         .hasMessageMatching(".*(rejected the|needs a) password.*");
             }
             assertThat(attempts(name)).isEqualTo(1);
         } finally {
-            names.forEach(each -> hosts.run(
-                    each, "sh", "-c", "mv /root/common-auth /etc/pam.d; echo ops:ops-password | chpasswd"));
+            names.forEach(each ->
+                    hosts.run(each, "sh", "-c", "mv /root/common-auth /etc/pam.d; echo ops:ops-password | chpasswd"));
         }
     }
 
@@ -166,7 +171,10 @@ class RealHostIT {
     }
 
     private long attempts(String name) {
-        return hosts.run(name, "faillock", "--user", "ops").lines().filter(line -> line.endsWith(" V")).count();
+        return hosts.run(name, "faillock", "--user", "ops")
+                .lines()
+                .filter(line -> line.endsWith(" V"))
+                .count();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.Program;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanRunner;
 import dev.quorate.kernel.plan.Stage;
@@ -13,7 +14,9 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.audit.AuditEvent;
+import dev.quorate.session.audit.AuditFile;
 import dev.quorate.session.audit.AuditLog;
+import dev.quorate.session.audit.AuditNote;
 import dev.quorate.session.audit.Auditor;
 import dev.quorate.testing.Auditors;
 import dev.quorate.testing.MovableClock;
@@ -59,7 +62,7 @@ class TimelineTest {
         public void apply() {
             clock.advance(Duration.ofSeconds(2));
             if (member.equals("etcd2")) {
-                throw OperatorException.of(ExitCode.IO, "![x](http://x) <b>\n# \u001b[2J");
+                throw OperatorException.of(ExitCode.IO, "![x](http://x) <b>\n# \u001b[2s");
             }
             started = true;
         }
@@ -100,7 +103,7 @@ class TimelineTest {
                     - reason: it is stopped
                   - TIME etcd2: start member (2.0 s), **failed** with status 6
                     - reason: it is stopped
-                    - error: !\\[x\\](http://x) \\<b\\>\\\\x0a\\# \\\\x1b\\[2J
+                    - error: !\\[x\\](http://x) \\<b\\>\\\\x0a\\# \\\\x1b\\[2s
                 - TIME Plan `cluster up` started
                   - TIME etcd3: start member (2.0 s)
                     - reason: it is stopped
@@ -150,8 +153,68 @@ class TimelineTest {
         program.run("-c", "let word = 'hunter2'; assert $word != ''; set user ann:hunter2");
 
         assertThat(Files.readString(home.resolve("audit.jsonl")))
-                .contains("assert (7 bytes) == (7 bytes)", "set user ann:***")
+                .contains("assert *** *** ***", "set user ann:***")
                 .doesNotContain("hunter2");
+    }
+
+    @Test
+    void theLogHasNoShellTextAndNoValueOfAFilter() throws IOException {
+        Program program = new Program(home);
+
+        program.run("-c", "!AWS_SECRET_ACCESS_KEY=Zq7 true");
+        program.run("-c", "audit show | where user == Zq7");
+        program.run("-c", "version | sed s/Zq7//");
+        program.run("-c", "vesrion Zq7");
+
+        assertThat(Files.readString(home.resolve("audit.jsonl")))
+                .contains("'!' ***", "audit show | where ***", "version | ***")
+                .doesNotContain("Zq7");
+    }
+
+    @Test
+    void theLogHasOnlyKnownWordsOfAnErrorAndTheDiagnosisGetsAllOfIt() throws IOException {
+        String error = "cannot reach :s3,key=Zq7:bucket on etcd1: login Zq7 was refused";
+        AuditEvent failed = AuditEvent.of(AuditEvent.Kind.CHANGE, "cluster up", List.of(AuditNote.ERROR.of(error)));
+
+        Auditors.in(home).record(clock.instant(), "prod", failed, 1);
+
+        assertThat(Files.readString(home.resolve("audit.jsonl")))
+                .contains("error: cannot reach *** on etcd1: login *** was refused")
+                .doesNotContain("Zq7");
+        assertThat(new AuditFile(home.resolve("audit.jsonl"))
+                        .last(1 << 20)
+                        .getLast()
+                        .event())
+                .isEqualTo(failed);
+        assertThat(Files.getPosixFilePermissions(home.resolve("recent-failures.jsonl")))
+                .isEqualTo(PrivateFiles.PERMISSIONS);
+    }
+
+    @Test
+    void showsNoSecretOfEntriesThatAnEarlierReleaseWrote() throws IOException {
+        String entry =
+                "{'time':'2026-01-02T03:04:05Z','user':'ann','cluster':'old','kind':'%s','line':'%s','notes':['%s']}\n"
+                        .replace('\'', '"');
+        Path log = Files.writeString(
+                home.resolve("old.jsonl"),
+                entry.formatted("change", "! 'RCLONE_CONFIG_PASS=Zq7 rclone ls a:'", "")
+                        + entry.formatted("change", "host exec 'mysql -pZq7'", "")
+                        + entry.formatted("change", "put /a (5 bytes) | tee x; get Zq7", "")
+                        + entry.formatted("read", "member list | where name == Zq7", "")
+                        + entry.formatted(
+                                "change",
+                                "snapshot schedule --upload :s3,key=Zq7:b",
+                                "error: cannot list :s3,key=Zq7:b")
+                        + entry.formatted("host", "run docker run -e PIN=Zq7 etcd", "")
+                        + entry.formatted("assessment", "no quorum", "etcd1 exited: ETCD_X=Zq7"));
+
+        for (String command : List.of("audit show", "audit show -w json", "recover timeline")) {
+            assertThat(new Program(home)
+                            .run("-c", command + " old --all --since 36500d --file " + log)
+                            .output())
+                    .contains("host exec ***", "put /a (5 bytes)", "snapshot schedule --upload ***", "no quorum")
+                    .doesNotContain("Zq7");
+        }
     }
 
     @Test

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.diagnosis.collect.AssessedCluster;
 import dev.quorate.diagnosis.rules.BrokenCluster;
-import dev.quorate.session.audit.SecretLines;
+import dev.quorate.session.audit.HarmlessText;
 import dev.quorate.testing.etcd.Shell;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -16,8 +15,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EvidenceArchiveTest {
+
+    private final HarmlessFiles files = new HarmlessFiles(HarmlessText.knowing(List.of("etcd1")));
 
     @TempDir
     private Path directory;
@@ -54,47 +57,106 @@ class EvidenceArchiveTest {
     }
 
     @Test
-    void configurationsLoseTheirSecrets() {
-        String text = """
-            name: etcd1
-            ETCD_PASSWORD=hunter2
-            initial-cluster-token: abc
-            -----BEGIN EC PRIVATE KEY-----
-            MHcCAQEE
-            -----END EC PRIVATE KEY-----
-            data-dir: /var/lib/etcd
-            """;
-
-        assertThat(new String(SecretLines.removedFrom(text.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8))
-                .isEqualTo("""
-                    name: etcd1
-                    ETCD_PASSWORD=(removed)
-                    initial-cluster-token: abc
-                    (removed)
-                    data-dir: /var/lib/etcd
-                    """);
+    void configurationsKeepOnlyKnownOptions() {
+        assertThat(files.configuration("""
+                        # root:Zq7
+                        ETCD_NAME="etcd1" # Zq7
+                        ETCDCTL_USER=root:Zq7
+                        ETCD_INITIAL_CLUSTER=etcd1=https://10.0.0.1:2380,etcd2=https://[fd00::2]:2380
+                        ETCD_ADVERTISE_CLIENT_URLS=https://ann:Zq7@10.0.0.1:2379
+                        ETCD_DISCOVERY=https://discovery.example/Zq7
+                        initial-cluster-token: Zq7
+                        snapshot-count: 5000
+                        client-transport-security:
+                          key-file: /etc/etcd/member.key
+                        -----BEGIN EC PRIVATE KEY-----
+                        Zq7=
+                            - --data-dir=/var/lib/etcd
+                            - --discovery-password=Zq7
+                            - name: ROOT_PASSWORD
+                              value: Zq7
+                        """)).isEqualTo("""
+                        # ***
+                        ETCD_NAME=etcd1
+                        ETCDCTL_USER=***
+                        ETCD_INITIAL_CLUSTER=etcd1=https://10.0.0.1:2380,etcd2=https://[fd00::2]:2380
+                        ETCD_ADVERTISE_CLIENT_URLS=***
+                        ETCD_DISCOVERY=***
+                        initial-cluster-token: ***
+                        snapshot-count: 5000
+                        client-transport-security:
+                          key-file: /etc/etcd/member.key
+                        ***
+                        ***=
+                            --data-dir=/var/lib/etcd
+                            --discovery-password=***
+                            - name: ROOT_PASSWORD
+                              value: ***""");
     }
 
     @Test
-    void unitsAndLogsLoseTheirSecretsWhereverTheyAreInALine() {
-        String text = """
-            Environment="ETCD_PASSWORD=hunter2" ETCD_NAME=etcd1
-            Environment=HTTPS_PROXY=http://ann:hunter2@proxy:3128
-            ExecStart=/usr/bin/etcd --name etcd1 --discovery-password hunter2
-            {"msg":"unrecognized environment variable","environment-variable":"ETCD_ROOT_PASSWORD=hunter2"}
-            {"msg":"recognized","variable-name":"ETCD_DISCOVERY_PASSWORD","variable-value":"hunter2"}
-            {"msg":"simple token is not cryptographically signed"}
-            """;
+    void unitsKeepOnlyKnownDirectives() {
+        assertThat(files.configuration("""
+                        [Service]
+                        Description=Zq7
+                        Environment="ETCD_NAME=etcd1" "ETCD_PASSWORD=a Zq7" HTTPS_PROXY=http://ann:Zq7@proxy:3128
+                        ExecStartPre=/usr/bin/fetch \\
+                          --name Zq7
+                        ExecStart=/usr/bin/etcd --name etcd1 \\
+                          ; Zq7
+                          --discovery-user root:Zq7 --client-cert-auth
+                        ExecStartPost=etcdctl --user root:Zq7 endpoint health
+                        Restart=on-failure
+                        """)).isEqualTo("""
+                        [Service]
+                        Description=***
+                        Environment=ETCD_NAME=etcd1 ETCD_PASSWORD=***
+                        ExecStartPre=***
+                            ***
+                        ExecStart=/usr/bin/etcd --name=etcd1
+                        # ***
+                            --discovery-user=*** --client-cert-auth
+                        ExecStartPost=***
+                        Restart=on-failure""");
+    }
 
-        assertThat(new String(SecretLines.removedFrom(text.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8))
-                .isEqualTo("""
-                    Environment="ETCD_PASSWORD=(removed)
-                    Environment=HTTPS_PROXY=http://(removed)@proxy:3128
-                    ExecStart=/usr/bin/etcd --name etcd1 --discovery-password (removed)
-                    {"msg":"unrecognized environment variable","environment-variable":"ETCD_ROOT_PASSWORD=(removed)
-                    {"msg":"recognized","variable-name":"ETCD_DISCOVERY_PASSWORD",(removed)
-                    {"msg":"simple token is not cryptographically signed"}
-                    """);
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'level':'warn','ts':'1','msg':'unrecognized environment variable','environment-variable':'ETCD_A=Zq7'}",
+                "{'level':'info','ts':'1','msg':'recognized','variable-name':'ETCD_A','variable-value':'Zq7'}",
+                "{'level':'warn','ts':'1','msg':'apply request took too long','request':'key:/Zq7','steps':['Zq7']}",
+                "{'level':'info','ts':'1','msg':'Running: ','args':['etcd','--discovery-password','Zq7']}",
+                "{'level':'fatal','ts':'1','msg':'failed','error':'parse https://ann:Zq7@a: invalid','nested':{'id':'Zq7'}}",
+                "{'level':'info','ts':'1','msg':'another program has logged in with Zq7','caller':'Zq7'}",
+                "{'token':'Zq7'}",
+                "{'level':'info','msg':'Zq7",
+                "2026-01-02 03:04:05.000000 I | pkg/flags: recognized and used environment variable ETCD_A=Zq7",
+                "2026-01-02 03:04:05.000000 W | etcdserver: read-only range request 'key:/Zq7 ' with result 'size:5' took too long",
+                "+ etcdctl --user root:Zq7 get a",
+                "error: login with Zq7 failed",
+                "the password is Zq7",
+            })
+    void logsKeepNothingThatIsUnknown(String line) {
+        for (String secret : List.of("Zq7", "secret1", "my-secret-key", "0123456789abcdef0123456789abcdef")) {
+            assertThat(files.log(List.of(line.replace('\'', '"').replace("Zq7", secret))))
+                    .doesNotContain(secret);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'level':'warn','ts':'2026-01-02T03:04:05.123456Z','caller':'rafthttp/probing_status.go:68','msg':'prober detected unhealthy status',"
+                        + "'remote-peer-id':'8e9e05c52164694d','term':3,'error':'dial tcp 10.0.0.2:2380: connect: connection refused'}",
+                "2026-01-02 03:04:05.000000 C | etcdmain: open /var/lib/etcd/member/snap/db: permission denied",
+                "etcd.service: Main process exited, code=exited, status=1/FAILURE",
+                "\tgo.etcd.io/bbolt@v1.3.11/tx.go:534 +0x7b",
+            })
+    void logsKeepWhatExplainsAFailure(String line) {
+        String logged = line.replace('\'', '"');
+
+        assertThat(files.log(List.of(logged))).isEqualTo(logged);
     }
 
     private static EtcdSettings settings() {

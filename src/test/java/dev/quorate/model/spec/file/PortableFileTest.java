@@ -37,7 +37,7 @@ class PortableFileTest {
         assertThat(sent.isSafeFor(file.document().spec())).as(sent.text()).isTrue();
         assertThat(sent.withLocalOf(file).document().spec())
                 .isEqualTo(file.document().spec());
-        assertThat(sent.text()).startsWith("# kept\n");
+        assertThat(sent.text()).doesNotContain("# kept");
     }
 
     @ParameterizedTest(name = "example {index}")
