@@ -132,7 +132,7 @@ public final class SharedServices implements AutoCloseable {
                 stateDirectory(),
                 Sleeper.real(),
                 new LeaderProbe(clients, this::clusterContexts)::hasLeader,
-                hostTunnels.following(new SshClusterHosts(sshHosts)));
+                hostTunnels.following(tunnels.following(new SshClusterHosts(sshHosts))));
     }
 
     private OperationRunner makeOperations(ClusterHosts hosts) {

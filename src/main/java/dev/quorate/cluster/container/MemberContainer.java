@@ -13,7 +13,6 @@ import dev.quorate.model.nodeconfig.ProcessManager;
 import dev.quorate.model.nodeconfig.Setting;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,19 +94,6 @@ public record MemberContainer(Host host, ContainerDefinition definition, NodeSet
     /** The path that {@code setting} has on the host; empty if it is not set or on no volume. */
     public Optional<Path> onHost(Setting setting) {
         return settings.path(setting).flatMap(definition::onHost);
-    }
-
-    /** The command that asks its etcd from inside the container. Nobody else can answer there, so the name in the certificate is not checked. */
-    public List<String> etcdctl(List<String> arguments) {
-        String url = settings.list(Setting.LISTEN_CLIENT_URLS).getFirst().replace("//0.0.0.0:", "//127.0.0.1:");
-        List<String> words = new ArrayList<>(List.of(definition.program() + "ctl", "--endpoints=" + url));
-        if (url.startsWith("https:")) {
-            words.add("--insecure-skip-tls-verify");
-            settings.get(Setting.CERT_FILE).ifPresent(file -> words.add("--cert=" + file));
-            settings.get(Setting.KEY_FILE).ifPresent(file -> words.add("--key=" + file));
-        }
-        words.addAll(arguments);
-        return words;
     }
 
     /** Whether it has a server certificate on a volume, and that is valid for {@code name}. */

@@ -76,12 +76,4 @@ public interface Isolation {
     default String networkProcess(NodeLayout layout) throws InterruptedException {
         return "";
     }
-
-    /**
-     * The output of etcdctl with {@code arguments}, run in the container of {@code node} against its etcd; no text if that fails.
-     * Empty if it has no such container.
-     */
-    default Optional<String> askInside(Node node, List<String> arguments) throws InterruptedException {
-        return Optional.empty();
-    }
 }

@@ -14,6 +14,7 @@ import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.TlsMode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +22,9 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -97,8 +100,57 @@ public record MemberLogin(ClusterSpec spec, Path directory) {
         return "copied the certificate and key of " + whose + " to " + directory;
     }
 
-    private EtcdSettings.Tls copy(Host host, NodeSpec member) throws IOException, InterruptedException {
-        ClusterCertificates files = new ClusterCertificates(spec.on(member).below(host.root()));
+    /** @param files the texts of the files that {@code tls} names, which are not on this machine */
+    public record InMemory(EtcdSettings.Tls tls, Map<Path, String> files) {
+        @Override
+        public String toString() {
+            return tls.toString();
+        }
+    }
+
+    /**
+     * Reads what {@link #copy} would copy from the host of {@code member}, and stores nothing. If clients need no certificate, the hosts may
+     * have no CA, so the certificates of {@code servers} are trusted themselves.
+     */
+    public static InMemory read(ClusterSpec spec, ClusterHosts.Hosts hosts, NodeSpec member, List<NodeSpec> servers)
+            throws InterruptedException {
+        if (spec.tls().connection() != TlsMode.MUTUAL) {
+            Path name = Path.of("the certificates of the members");
+            List<String> texts = ParallelWork.onHosts(servers, server -> {
+                Host host = hosts.of(server);
+                return text(
+                        host, certificates(spec, host, server).server(server).certificate());
+            });
+            return new InMemory(
+                    new EtcdSettings.Tls(Optional.of(name), Optional.empty(), Optional.empty(), false),
+                    Map.of(name, String.join("\n", texts)));
+        }
+        Host host = hosts.of(member);
+        List<Path> paths = paths(spec, host, member);
+        List<String> texts = ParallelWork.onHosts(paths, path -> text(host, path));
+        List<Path> names =
+                paths.stream().map(path -> Path.of(member.name() + ":" + path)).toList();
+        Map<Path, String> files = new HashMap<>();
+        for (int index = 0; index < names.size(); index++) {
+            files.put(names.get(index), texts.get(index));
+        }
+        return new InMemory(
+                new EtcdSettings.Tls(
+                        Optional.of(names.get(0)), Optional.of(names.get(1)), Optional.of(names.get(2)), false),
+                files);
+    }
+
+    private static String text(Host host, Path file) throws InterruptedException {
+        return new String(host.files().read(file), StandardCharsets.UTF_8);
+    }
+
+    private static ClusterCertificates certificates(ClusterSpec spec, Host host, NodeSpec member) {
+        return new ClusterCertificates(spec.on(member).below(host.root()));
+    }
+
+    /** The CA, the certificate and its key. */
+    private static List<Path> paths(ClusterSpec spec, Host host, NodeSpec member) throws InterruptedException {
+        ClusterCertificates files = certificates(spec, host, member);
         ClusterCertificates.Pair ofKubeadm = new ClusterCertificates.Pair(
                 files.authority().resolveSibling("healthcheck-client.crt"),
                 files.authority().resolveSibling("healthcheck-client.key"));
@@ -106,8 +158,11 @@ public record MemberLogin(ClusterSpec spec, Path directory) {
                         && host.files().stat(ofKubeadm.key()).isPresent()
                 ? ofKubeadm
                 : files.forLogin(member).orElseThrow();
-        List<byte[]> contents =
-                ParallelWork.onHosts(List.of(files.authority(), own.certificate(), own.key()), host.files()::read);
+        return List.of(files.authority(), own.certificate(), own.key());
+    }
+
+    private EtcdSettings.Tls copy(Host host, NodeSpec member) throws IOException, InterruptedException {
+        List<String> contents = ParallelWork.onHosts(paths(spec, host, member), path -> text(host, path));
         var copies = new ClusterDirectory(directory);
         return new EtcdSettings.Tls(
                 write(copies.memberAuthority(), contents.get(0)),
@@ -116,8 +171,8 @@ public record MemberLogin(ClusterSpec spec, Path directory) {
                 false);
     }
 
-    private static Optional<Path> write(Path copy, byte[] content) throws IOException {
-        AtomicFile.write(copy, new String(content, StandardCharsets.UTF_8));
+    private static Optional<Path> write(Path copy, String content) throws IOException {
+        AtomicFile.write(copy, content);
         return Optional.of(copy);
     }
 }

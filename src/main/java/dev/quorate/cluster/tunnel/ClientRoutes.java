@@ -6,8 +6,10 @@ import dev.quorate.adapter.etcd.Tunnels;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -44,6 +46,11 @@ record ClientRoutes(RouteSearch finder, List<Endpoint> endpoints, boolean always
             routes().announce();
         }
         return routes().changedAfter(time);
+    }
+
+    @Override
+    public Map<Path, String> files() {
+        return routes().files();
     }
 
     @Override

@@ -8,6 +8,8 @@ import dev.quorate.adapter.remote.ssh.SshSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.session.CommandScope;
 import dev.quorate.session.StateDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -33,17 +35,27 @@ final class ClusterRoutes implements AutoCloseable {
     private final Map<AddressPort, LoopbackTunnel> byAddress = new ConcurrentHashMap<>();
     private final AtomicLong fastestNanos = new AtomicLong();
     private final Consumer<Duration> onOpen = this::opened;
+    private volatile Map<Path, String> files = Map.of();
     private volatile long changed = System.nanoTime();
 
     ClusterRoutes(String name, StateDirectory stateDirectory, Function<SshSettings, HostPorts> ssh) {
         this.name = name;
         this.members = new HostedMembers(new ClusterDirectory(stateDirectory.cluster(name)));
-        this.record = new TunnelRecord(stateDirectory.tunnels(name));
+        this.record = new TunnelRecord(stateDirectory.tunnels(name), () -> Files.exists(stateDirectory.cluster(name)));
         this.ssh = ssh;
     }
 
     HostedMembers members() {
         return members;
+    }
+
+    /** See {@link Tunnels#files}. */
+    Map<Path, String> files() {
+        return files;
+    }
+
+    void supply(Map<Path, String> texts) {
+        files = Map.copyOf(texts);
     }
 
     TunnelRecord record() {

@@ -15,6 +15,7 @@ import dev.quorate.session.Session;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.session.TunnelMode;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,7 +62,7 @@ public final class HostTunnels implements Tunnels, AutoCloseable {
                 switch (mode.get()) {
                     case AUTO -> new ClientRoutes(cluster, settings.endpoints(), false, fixed);
                     case ALWAYS -> new ClientRoutes(cluster, settings.endpoints(), true, fixed);
-                    case NEVER -> new DirectOnly(cluster.routes().members(), fixed);
+                    case NEVER -> new DirectOnly(cluster.routes(), fixed);
                 });
     }
 
@@ -71,6 +72,11 @@ public final class HostTunnels implements Tunnels, AutoCloseable {
             of(spec.name()).use(spec);
             return others.open(spec);
         };
+    }
+
+    /** Gives the clients of {@code cluster} the texts of TLS files that are not on this machine, in place of earlier ones. */
+    public void supply(String cluster, Map<Path, String> files) {
+        of(cluster).routes().supply(files);
     }
 
     /**
@@ -108,11 +114,16 @@ public final class HostTunnels implements Tunnels, AutoCloseable {
         clusters.values().forEach(RouteSearch::close);
     }
 
-    private record DirectOnly(HostedMembers members, Tunnels fixed) implements Tunnels, TunnelFallback {
+    private record DirectOnly(ClusterRoutes routes, Tunnels fixed) implements Tunnels, TunnelFallback {
 
         @Override
         public Optional<Tunnel> to(Endpoint endpoint) {
             return fixed.to(endpoint);
+        }
+
+        @Override
+        public Map<Path, String> files() {
+            return routes().files();
         }
 
         @Override
@@ -122,7 +133,7 @@ public final class HostTunnels implements Tunnels, AutoCloseable {
 
         @Override
         public Optional<Failure> obstacleTo(Endpoint endpoint) {
-            if (members.at(endpoint).isEmpty() || RouteSearch.isReached(endpoint)) {
+            if (routes.members().at(endpoint).isEmpty() || RouteSearch.isReached(endpoint)) {
                 return Optional.empty();
             }
             return Optional.of(new Failure(

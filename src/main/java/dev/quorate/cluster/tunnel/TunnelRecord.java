@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Remembers which members need a tunnel, so that later commands do not wait for the same timeout. Each line has the address of a member
@@ -19,10 +20,13 @@ final class TunnelRecord {
     private static final String ANNOUNCED = "announced";
 
     private final Path file;
+    private final BooleanSupplier stored;
     private final Map<String, Endpoint> blocked = new ConcurrentHashMap<>();
     private boolean announced;
 
-    TunnelRecord(Path file) {
+    /** @param stored whether the cluster is known on this machine; the name of one that was only found is free for others */
+    TunnelRecord(Path file, BooleanSupplier stored) {
+        this.stored = stored;
         this.file = file;
         try {
             for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
@@ -78,7 +82,7 @@ final class TunnelRecord {
         StringBuilder text = new StringBuilder(announced ? ANNOUNCED + "\n" : "");
         blocked.forEach((address, endpoint) -> text.append(address + " " + endpoint.authority() + "\n"));
         try {
-            if (blocked.isEmpty()) {
+            if (blocked.isEmpty() || !stored.getAsBoolean()) {
                 Files.deleteIfExists(file);
             } else {
                 AtomicFile.write(file, text.toString());

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param scope see {@link EvidenceSubject#scope}
  * @param known its cluster file, or what was found on its hosts; empty if only endpoints are known
  * @param client empty if this machine has nothing to connect with
- * @param obstacle why there is no client
+ * @param obstacle why there is no client, or why the one that the operator asked for does not work
  * @param settings of the client, else those of the session
  * @param unknown empty if it has a cluster file
  * @param context the state directory of its saved context, if it has no cluster file
@@ -87,6 +87,11 @@ public record AssessedCluster(
     /** With the reason why it has no client. */
     public AssessedCluster failing(Failure why) {
         return new AssessedCluster(name, scope, known, Optional.empty(), Optional.of(why), settings, unknown, context);
+    }
+
+    /** With the reason why the operator's own settings do not work. Its client, if it has one, uses others. */
+    public AssessedCluster despite(Failure why) {
+        return new AssessedCluster(name, scope, known, client, Optional.of(why), settings, unknown, context);
     }
 
     /** With the same connection, but as {@code other} describes it. */

@@ -7,7 +7,6 @@ import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.HostFact;
-import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.LastWrite;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
@@ -23,58 +22,24 @@ import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * What the endpoints say, together and each for itself.
- *
- * @param unasked why a member could not be asked from its host
- */
+/** What the endpoints say, together and each for itself. */
 record EndpointAnswers(
         Optional<ProbeResult> together,
         List<EndpointEvidence> each,
         ServingEvidence serving,
         List<PathTrial> paths,
         List<MemberReadings> readings,
-        Instant asked,
-        Optional<Failure> unasked) {
-    /** Asks the members from their own hosts. */
-    static EndpointAnswers overSsh(List<NodeLayout> layouts, Clock clock, Clock working) throws InterruptedException {
-        Instant start = clock.instant();
-        Map<String, StatusOverSsh.Answer> statuses = new HashMap<>();
-        Map<String, Failure> unasked = new ConcurrentSkipListMap<>();
-        HostAnswers.await(
-                        layouts,
-                        working,
-                        MemberRuntime.SSH_TIMEOUT,
-                        layout -> StatusOverSsh.of(layout, why -> unasked.put(layout.name(), why)))
-                .forEach((name, answer) ->
-                        answer.value().flatMap(status -> status).ifPresent(status -> statuses.put(name, status)));
-        Optional<ProbeResult> together = StatusOverSsh.together(layouts, statuses);
-        MemberHashes hashes = together.orElse(null) instanceof ClusterState state
-                ? HashesOverSsh.of(layouts, state, working)
-                : MemberHashes.NONE;
-        return new EndpointAnswers(
-                together,
-                StatusOverSsh.each(layouts, statuses),
-                ServingEvidence.of(hashes, Map.of()),
-                List.of(),
-                List.of(),
-                start,
-                unasked.values().stream().findFirst());
-    }
+        Instant asked) {
 
     /** @param answered gets the state of the cluster as soon as it is known, before the metrics are read */
     static EndpointAnswers of(AssessedCluster assessed, Depth depth, Clock clock, Consumer<ClusterState> answered)
@@ -109,15 +74,14 @@ record EndpointAnswers(
                         serving.with(members.traffic()),
                         paths.get(),
                         members.readings(),
-                        start,
-                        Optional.empty());
+                        start);
             }
         }
     }
 
     private static EndpointAnswers withoutReadings(
             Optional<ProbeResult> together, List<EndpointEvidence> each, Instant asked) {
-        return new EndpointAnswers(together, each, ServingEvidence.NONE, List.of(), List.of(), asked, Optional.empty());
+        return new EndpointAnswers(together, each, ServingEvidence.NONE, List.of(), List.of(), asked);
     }
 
     /** Endpoints that are slow but accept connections are asked again, because one of them may be another cluster's. */

@@ -127,11 +127,7 @@ public record EvidenceCollector(
                     var _ = HostAnswers.ask(layouts, working, MemberSurvey::ofSettings);
                     var settings = HostAnswers.ask(layouts, working, SettingsProbe::onHost)) {
                 readings.beginOnHosts(layouts, asked);
-                EndpointAnswers endpoints = assessed.unknown().isPresent()
-                                && assessed.client().isEmpty()
-                                && cluster.spec().service().route().isEmpty()
-                        ? EndpointAnswers.overSsh(layouts, clock, working)
-                        : EndpointAnswers.of(assessed, depth, clock, readings::beginWith);
+                EndpointAnswers endpoints = EndpointAnswers.of(assessed, depth, clock, readings::beginWith);
                 readings.beginAfter(endpoints);
                 Map<String, HostReply<HostEvidence>> found = await(asked, assessed, endpoints, layouts);
                 List<NodeLayout> answering = readable(found, layouts);
@@ -347,7 +343,7 @@ public record EvidenceCollector(
                         .flatMap(ProbeResult::refusal)
                         .or(() -> assessed.obstacle()
                                 .filter(failure -> failure.refusal().isAboutLogin())),
-                endpoints.silence().or(assessed::obstacle).or(endpoints::unasked),
+                endpoints.silence().or(assessed::obstacle),
                 endpoints.each(),
                 assessed.client().isPresent() ? ownExpired(assessed.settings().tls()) : List.of(),
                 endpoints.serving(),

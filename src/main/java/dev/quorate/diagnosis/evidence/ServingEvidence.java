@@ -12,6 +12,7 @@ import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberQuotas;
 import java.time.Duration;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -79,6 +80,7 @@ public record ServingEvidence(
         }
         Optional<String> user = settings.tls()
                 .certificate()
+                .filter(Files::exists) // one that was read from a member's host is only in memory
                 .flatMap(
                         file -> PemFiles.certificates(file).getFirst().subject().commonName());
         return failureOf(() -> client.keys().range(RangeRequest.HEALTH.withSerializable(true)))

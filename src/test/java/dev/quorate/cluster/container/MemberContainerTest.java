@@ -157,7 +157,7 @@ class MemberContainerTest {
     }
 
     @Test
-    void knowsTheNamesInItsCertificateAndDoesNotNeedThemInside(@TempDir Path directory) throws Exception {
+    void knowsTheNamesInItsCertificate(@TempDir Path directory) throws Exception {
         String certificate = Files.readString(
                 new TestCertificates(directory).misnamedServer().certificate());
         FakeHost host =
@@ -173,9 +173,6 @@ class MemberContainerTest {
 
         assertThat(member.hasCertificateFor("etcd.example")).isTrue();
         assertThat(member.hasCertificateFor("127.0.0.1")).isFalse();
-        assertThat(member.etcdctl(List.of("version")))
-                .startsWith("/bin/etcdctl", "--endpoints=https://127.0.0.1:2379")
-                .contains("--cert=/etcd/a.crt");
     }
 
     @Test

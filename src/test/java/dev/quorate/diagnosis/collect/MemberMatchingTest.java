@@ -93,8 +93,7 @@ class MemberMatchingTest {
                 ServingEvidence.NONE,
                 List.of(),
                 List.of(),
-                Instant.EPOCH,
-                Optional.empty());
+                Instant.EPOCH);
         MemberFindings files = MemberFixtures.ofFirstMember(FakeCluster.CLUSTER);
         return new MemberMatching(answers, cluster.layouts(member -> new FakeHost(member.name())))
                 .member(

@@ -7,7 +7,6 @@ import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.change.runtime.Isolated;
 import dev.quorate.cluster.container.ContainerDefinition;
 import dev.quorate.cluster.container.ContainerInspector;
-import dev.quorate.cluster.container.MemberContainer;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.model.nodeconfig.NodeSettings;
@@ -43,15 +42,6 @@ final class ContainerIsolation extends Isolated {
                         .orElse(0L)
                         .toString()
                 : "";
-    }
-
-    @Override
-    public Optional<String> askInside(Node node, List<String> arguments) throws InterruptedException {
-        Optional<MemberContainer> found = MemberContainer.on(node.host(), containerOf(node));
-        return found.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Containers(node.host())
-                        .output(containerOf(node), found.get().etcdctl(arguments)));
     }
 
     /** A container that its engine keeps restarting got its published ports, and holds them from time to time. */

@@ -13,8 +13,10 @@ import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.container.ContainerInspector;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.node.HostSettings;
 import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.ContainerSpec;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.file.ClusterFiles;
@@ -23,8 +25,11 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The SSH tunnels to members whose containers publish no client port. See {@link ContainerSpec#endpointOf}. */
 public final class ContainerTunnels implements Tunnels, AutoCloseable {
@@ -32,6 +37,7 @@ public final class ContainerTunnels implements Tunnels, AutoCloseable {
     private final Supplier<StateDirectory> stateDirectory;
     private final Supplier<SshHosts> hosts;
     private final Map<Target, LoopbackTunnel> open = new HashMap<>();
+    private final Map<String, ClusterSpec> opened = new ConcurrentHashMap<>();
 
     private record Target(SshSettings host, ContainerName container, URI listening) {}
 
@@ -46,10 +52,12 @@ public final class ContainerTunnels implements Tunnels, AutoCloseable {
             return Optional.empty();
         }
         ClusterFiles files = new ClusterFiles(stateDirectory.get().clusters());
-        return files.names().stream()
+        return Stream.concat(files.names().stream(), opened.keySet().stream())
                 .filter(name -> endpoint.host().endsWith("." + name + ContainerSpec.TUNNEL_DOMAIN))
-                .map(name -> KnownCluster.withoutDraft(files.of(name), stateDirectory.get())
-                        .spec())
+                .map(name -> files.has(name)
+                        ? KnownCluster.withoutDraft(files.of(name), stateDirectory.get())
+                                .spec()
+                        : Objects.requireNonNull(opened.get(name)))
                 .flatMap(cluster -> cluster.members().stream()
                         .filter(member ->
                                 new MemberUrls(cluster).advertiseClients(member).equals(endpoint.text()))
@@ -61,6 +69,14 @@ public final class ContainerTunnels implements Tunnels, AutoCloseable {
                                                 member.overrides().options())))))))
                 .findFirst()
                 .map(this::tunnel);
+    }
+
+    /** {@code others}, which now also tell the tunnels about clusters that have no saved file. */
+    public ClusterHosts following(ClusterHosts others) {
+        return spec -> {
+            opened.put(spec.name(), spec);
+            return others.open(spec);
+        };
     }
 
     private synchronized Tunnel tunnel(Target target) {

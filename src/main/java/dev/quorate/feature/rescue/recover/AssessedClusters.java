@@ -162,7 +162,7 @@ final class AssessedClusters {
 
     private <T> T bySsh(Invocation invocation, Work<T> work) throws InterruptedException {
         try (var copy = new TemporaryCopy(shared.stateDirectory())) {
-            return new DirectConnection(shared, forFoundCluster()).with(onHosts(invocation, copy), work);
+            return new FoundConnection(shared, forFoundCluster()).with(onHosts(invocation, copy), work);
         }
     }
 

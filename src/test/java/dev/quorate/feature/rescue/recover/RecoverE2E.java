@@ -46,7 +46,10 @@ class RecoverE2E {
             allowSsh(hosts);
             HostedCluster found = new HostedCluster(stranger, hosts, 3);
             String assess = "recover --hosts " + built.address(2);
-            assertThat(found.run(assess).output()).contains("prod: healthy", "etcd1", "etcd3");
+            assertThat(found.run(assess).output())
+                    .contains("prod: healthy", "etcd1", "etcd3")
+                    .doesNotContain("not checked");
+            assertThat(stranger.resolve("quorate/clusters")).as("no key is stored").doesNotExist();
             assertLooksCloselyWithoutAFile(found, assess, built.directory().resolve("pki"));
             for (String lost : List.of("etcd2", "etcd3")) {
                 hosts.run(lost, "sh", "-c", "systemctl stop etcd && rm -r /var/lib/etcd/member");
