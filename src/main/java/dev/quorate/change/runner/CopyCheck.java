@@ -148,10 +148,21 @@ final class CopyCheck {
         if (existing.isEmpty()) {
             return;
         }
+        ScratchRestart.Update learn = copy -> {
+            FoundDefaults.learn(copy, reached);
+            JoinedMembers.keep(copy.clusterDirectory(), existing.get());
+        };
         if (preview) {
-            throw ScratchRestart.after(cluster, copy -> JoinedMembers.keep(copy.clusterDirectory(), existing.get()));
+            throw ScratchRestart.after(cluster, learn);
         }
-        JoinedMembers.keep(cluster.clusterDirectory(), existing.get());
+        try {
+            learn.on(cluster);
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        }
+        if (!cluster.reread().spec().equals(cluster.spec())) {
+            throw new CommandRestart();
+        }
     }
 
     private CopyComparison catchUp(CopyComparison found) throws InterruptedException {

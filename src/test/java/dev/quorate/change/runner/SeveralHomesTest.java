@@ -661,12 +661,12 @@ class SeveralHomesTest {
 
     @Test
     void aNewerFormatStopsAChangeButNoRepair() throws Exception {
-        Files.writeString(record("etcd2"), "quorate-shared-record 2\n");
+        Files.writeString(record("etcd2"), "quorate-shared-record 9\n");
 
         assertThatThrownBy(alice::apply).hasMessageContaining("etcd2 was written by a newer release");
         assertThat(alice.repair()).contains("is ignored");
 
-        assertThat(record("etcd2")).hasContent("quorate-shared-record 2");
+        assertThat(record("etcd2")).hasContent("quorate-shared-record 9");
     }
 
     @Test

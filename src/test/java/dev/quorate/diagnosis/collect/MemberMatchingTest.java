@@ -88,12 +88,7 @@ class MemberMatchingTest {
         ProbeResult probed =
                 new MemberAliases(Optional.of(cluster.spec())).addTo(ClusterProbe.probe(etcd, Duration.ofSeconds(5)));
         var answers = new EndpointAnswers(
-                Optional.of(probed),
-                List.of(),
-                ServingEvidence.NONE,
-                List.of(),
-                List.of(),
-                Instant.EPOCH);
+                Optional.of(probed), List.of(), ServingEvidence.NONE, List.of(), List.of(), Instant.EPOCH);
         MemberFindings files = MemberFixtures.ofFirstMember(FakeCluster.CLUSTER);
         return new MemberMatching(answers, cluster.layouts(member -> new FakeHost(member.name())))
                 .member(

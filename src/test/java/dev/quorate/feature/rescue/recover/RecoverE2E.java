@@ -49,7 +49,9 @@ class RecoverE2E {
             assertThat(found.run(assess).output())
                     .contains("prod: healthy", "etcd1", "etcd3")
                     .doesNotContain("not checked");
-            assertThat(stranger.resolve("quorate/clusters")).as("no key is stored").doesNotExist();
+            assertThat(stranger.resolve("quorate/clusters"))
+                    .as("no key is stored")
+                    .doesNotExist();
             assertLooksCloselyWithoutAFile(found, assess, built.directory().resolve("pki"));
             for (String lost : List.of("etcd2", "etcd3")) {
                 hosts.run(lost, "sh", "-c", "systemctl stop etcd && rm -r /var/lib/etcd/member");
