@@ -17,6 +17,7 @@ unfinished UnfinishedChangesIT#manySeeds
 takeovers UnfinishedChangesIT,GeneratedDisastersOnHostsIT
 histories ClusterHistoriesIT
 mechanical **/disasters/*
+mistakes OperatorMistakesIT
 drills DrillsOnHostsE2E#*35,DrillsIT
 drills-37 DrillsOnHostsE2E#*37
 patroni-recovery PatroniRecoveryIT
