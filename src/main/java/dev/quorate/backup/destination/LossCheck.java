@@ -10,8 +10,11 @@ import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotLineage;
 import dev.quorate.session.StateDirectory;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds out whether a snapshot is the last one from before a loss of data, by comparing its contents with those of the next one. Pruning
@@ -32,7 +35,19 @@ record LossCheck(SnapshotStorage storage, List<StoredSnapshot> newestFirst, Stat
         return snapshot.name() + ".before-loss";
     }
 
-    Verdict of(StoredSnapshot snapshot) throws InterruptedException {
+    /** Those of {@code expired} that must stay, each with the reason. The storage has the files {@code names}. */
+    Map<StoredSnapshot, Verdict> toKeep(List<StoredSnapshot> expired, Set<String> names) throws InterruptedException {
+        Map<StoredSnapshot, Verdict> kept = new LinkedHashMap<>();
+        for (StoredSnapshot snapshot : expired) {
+            Verdict verdict = names.contains(marker(snapshot)) ? Verdict.LOSS : of(snapshot);
+            if (verdict != Verdict.CONTINUED) {
+                kept.put(snapshot, verdict);
+            }
+        }
+        return kept;
+    }
+
+    private Verdict of(StoredSnapshot snapshot) throws InterruptedException {
         Optional<Instant> series = seriesOf(snapshot);
         for (StoredSnapshot next : successors(snapshot)) {
             Verdict verdict =

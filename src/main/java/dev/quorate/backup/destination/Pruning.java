@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -108,19 +109,8 @@ public record Pruning(
         expired.removeIf(snapshot -> SnapshotName.parse(snapshot.name())
                 .filter(name -> emptied.stream().anyMatch(series -> series.follows(name.series())))
                 .isPresent());
-        List<StoredSnapshot> kept = new ArrayList<>();
-        List<String> markers =
-                new ArrayList<>(emptied.stream().map(EmptiedSeries::marker).toList());
-        for (StoredSnapshot snapshot : expired) {
-            LossCheck.Verdict verdict =
-                    existing.contains(LossCheck.marker(snapshot)) ? LossCheck.Verdict.LOSS : losses.of(snapshot);
-            if (verdict != LossCheck.Verdict.CONTINUED) {
-                kept.add(snapshot);
-            }
-            if (verdict == LossCheck.Verdict.LOSS) {
-                markers.add(LossCheck.marker(snapshot));
-            }
-        }
+        Map<StoredSnapshot, LossCheck.Verdict> verdicts = losses.toKeep(expired, existing);
+        List<StoredSnapshot> kept = List.copyOf(verdicts.keySet());
         expired.removeAll(kept);
         if (expired.isEmpty() && incomplete.isEmpty()) {
             return new Pruning(losses.storage(), List.of(), List.of(), List.of(), List.of(), List.of(), kept);
@@ -129,22 +119,31 @@ public record Pruning(
                 .toList();
         Set<String> names = new HashSet<>(existing);
         deleted.forEach(names::remove);
-        List<String> changes = Series.among(names).stream()
+        List<String> markers = Stream.concat(
+                        emptied.stream().map(EmptiedSeries::marker),
+                        kept.stream()
+                                .filter(each -> verdicts.get(each) == LossCheck.Verdict.LOSS)
+                                .map(LossCheck::marker))
+                .toList();
+
+        return new Pruning(
+                losses.storage(),
+                expired,
+                unusedChanges(names, before),
+                incomplete,
+                unusedRecords(names, deleted, markers),
+                markers.stream().filter(name -> !names.contains(name)).toList(),
+                kept);
+    }
+
+    private static List<String> unusedChanges(Set<String> names, List<Series> before) {
+        return Series.among(names).stream()
                 .filter(series -> !series.snapshots().isEmpty()
                         || !series.id().equals(before.getLast().id()))
                 .flatMap(series -> unused(series).stream())
                 .flatMap(file -> file.parts().stream())
                 .filter(names::contains)
                 .toList();
-
-        return new Pruning(
-                losses.storage(),
-                expired,
-                changes,
-                incomplete,
-                unusedRecords(names, deleted, markers),
-                markers.stream().filter(name -> !names.contains(name)).toList(),
-                kept);
     }
 
     private static List<String> unusedRecords(Set<String> names, List<String> deleted, List<String> markers) {
@@ -171,6 +170,13 @@ public record Pruning(
 
     public boolean isEmpty() {
         return snapshots.isEmpty() && incomplete.isEmpty();
+    }
+
+    /** A sentence for each expired snapshot that stays. */
+    public List<String> keptNotes() {
+        return kept.stream()
+                .map(each -> "keeping " + each.name() + ": it may be the last snapshot from before a loss of data")
+                .toList();
     }
 
     /** What is deleted, for a message. */

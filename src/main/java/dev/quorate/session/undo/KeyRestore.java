@@ -36,7 +36,7 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
 
     /** Every command that calls {@link #run} or {@link #load} declares it. See {@link EndedLeases}. */
     public static final Flag<Boolean> PERMANENT =
-            Flag.bool("permanent", "also write the keys whose leases have ended, as keys that never expire");
+            Flag.bool("permanent", "also write the keys whose leases no longer exist, as keys that never expire");
 
     /** Maximum number of keys that a message names. */
     private static final int NAMED = 5;
@@ -259,7 +259,7 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
             return skipped == 0
                     ? Optional.empty()
                     : Optional.of(
-                            "skipping keys whose leases have ended: %s; to write them as keys that never expire, add --permanent"
+                            "skipping keys whose leases no longer exist: %s; to write them as keys that never expire, add --permanent"
                                     .formatted(named(firstSkipped, skipped)));
         }
 

@@ -168,13 +168,9 @@ public record SnapshotDirectoryCommands(
 
     private void prune(Invocation invocation) throws InterruptedException {
         SnapshotStorage storage = backups.locations().directory(invocation.get(DIRECTORY));
-        Retention retention =
-                new Retention(Math.toIntExact(Math.clamp(invocation.get(KEEP), 1, 1_000_000)), invocation.get(WITHIN));
-        Pruning pruning =
-                Pruning.of(storage, storage.newestFirst(), retention, clock.instant(), backups.stateDirectory());
-        pruning.kept()
-                .forEach(kept -> invocation.note(
-                        "keeping " + kept.name() + ": it may be the last snapshot from before a loss of data"));
+        Retention retention = new Retention(Math.clamp(invocation.get(KEEP), 1, 1_000_000), invocation.get(WITHIN));
+        var pruning = Pruning.of(storage, storage.newestFirst(), retention, clock.instant(), backups.stateDirectory());
+        pruning.keptNotes().forEach(invocation::note);
         String scope = " in %s (keeping %s)".formatted(storage.location(""), retention.text());
         if (pruning.isEmpty() || invocation.dryRun()) {
             invocation.note((pruning.isEmpty() ? "nothing to delete" : "would delete " + pruning.text()) + scope);

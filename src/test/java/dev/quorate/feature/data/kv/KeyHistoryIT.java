@@ -158,7 +158,7 @@ class KeyHistoryIT {
         other().succeeds("lease", "revoke", living);
         Result back = program(home).run("kv", "revert", "/leased", "--rev=" + (revision + 1), "--yes");
 
-        assertThat(back.errorText()).contains("skipping keys whose leases have ended: /leased", "--permanent");
+        assertThat(back.errorText()).contains("skipping keys whose leases no longer exist: /leased", "--permanent");
         assertThat(values("/leased")).isEmpty();
 
         program(home).succeeds("kv", "revert", "/leased", "--rev=" + (revision + 1), "--permanent", "--yes");

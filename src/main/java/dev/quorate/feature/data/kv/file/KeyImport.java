@@ -45,7 +45,7 @@ record KeyImport(Connections connections, UndoJournal journal, StateDirectory st
                 .sends("KV.Txn")
                 .details("""
                         Checks the whole file, shows the differences and asks for confirmation. --dry-run prints all \
-                        differences. Only keys that differ are written, and existing keys keep their leases. A key whose lease has ended is skipped. A large import \
+                        differences. Only keys that differ are written, and existing keys keep their leases. A key whose lease no longer exists is skipped. A large import \
                         takes several transactions. To undo it, run kv revert --last. The output of get -w json and get -w jsonl can be imported too.
                         """)
                 .example("kv import app.yaml")
