@@ -10,6 +10,7 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.Table;
@@ -188,7 +189,7 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
         public Table table() {
             return Table.leftAligned(
                     List.of("changed", "refused"),
-                    List.of(List.of(Long.toString(changed), Integer.toString(refused.size()))));
+                    List.of(new Cells().number(changed).number(refused.size())));
         }
 
         @Override

@@ -7,6 +7,7 @@ import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
@@ -110,7 +111,11 @@ record SnapshotWriter(
         public Table table() {
             return new Table(
                     List.of("file", "endpoint", "size", "SHA-256"),
-                    List.of(List.of(file, saved.endpoint().text(), Long.toString(saved.size()), saved.sha256())));
+                    List.of(new Cells()
+                            .text(file)
+                            .text(saved.endpoint().text())
+                            .number(saved.size())
+                            .text(saved.sha256())));
         }
 
         @Override

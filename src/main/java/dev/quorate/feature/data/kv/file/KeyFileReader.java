@@ -116,6 +116,9 @@ final class KeyFileReader {
                 response(entries);
                 return;
             }
+            if (parser.currentToken() == JsonToken.VALUE_NULL && printed.addNoLease(key, source)) {
+                continue;
+            }
             KeyEntry entry = entry(key, line);
             if (plain || !printed.add(entry, parser.currentToken().isNumeric())) {
                 plain = true;
@@ -159,7 +162,7 @@ final class KeyFileReader {
     }
 
     private PrintedKey printedKey() throws IOException {
-        PrintedKey printed = new PrintedKey();
+        PrintedKey printed = PrintedKey.ofResponse();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             int line = parser.currentTokenLocation().getLineNr();
             Bytes name = key();

@@ -2,8 +2,10 @@ package dev.quorate.feature.data.kv.file;
 
 import dev.quorate.adapter.etcd.Bytes;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * The fields of a JSON object that may be one key as {@code get} prints it. With {@code -w json}, revisions are numbers and bytes are in
- * Base64. With {@code -w jsonl}, all fields are the cells of a table.
+ * The fields of a JSON object that may be one key as {@code get} prints it. With {@code -w json}, bytes are in Base64, and a
+ * lease is a number. With {@code -w jsonl}, the fields are the cells of a table, and the lease is text or null.
  */
 final class PrintedKey {
     private static final Set<String> NAMES =
@@ -20,15 +22,46 @@ final class PrintedKey {
     private static final Pattern HEXADECIMAL = Pattern.compile("(?:\\\\x\\p{XDigit}{2})++");
 
     private final Map<String, KeyEntry> fields = new LinkedHashMap<>();
-    private boolean base64;
-    private boolean decimalLease;
+    private final Set<String> numbers = new HashSet<>();
+    private boolean inResponse;
+    private boolean noLease;
+
+    /** One of the keys in the whole output of {@code get -w json}. */
+    static PrintedKey ofResponse() {
+        PrintedKey key = new PrintedKey();
+        key.inResponse = true;
+        return key;
+    }
 
     /** Returns false if {@code get} prints no such field, or if it occurs twice. */
     boolean add(KeyEntry field, boolean number) {
         String name = field.key().text();
-        base64 |= number && name.equals("mod_revision");
-        decimalLease |= number && name.equals("lease");
+        if (number) {
+            numbers.add(name);
+        }
         return NAMES.contains(name) && fields.putIfAbsent(name, field) == null;
+    }
+
+    /** Returns false unless a null in the field {@code name} says that this key has no lease. */
+    boolean addNoLease(Bytes name, String source) {
+        noLease = name.text().equals("lease") && isComplete(source);
+        return noLease;
+    }
+
+    /** The two formats have the same names, so a key that was taken out of its response is known by its lease or the order of its fields. */
+    private boolean isBase64() {
+        if (inResponse || numbers.contains("lease")) {
+            return true;
+        }
+        if (noLease || fields.containsKey("lease") || !numbers.contains("mod_revision")) {
+            return false;
+        }
+        List<String> order = List.copyOf(fields.keySet());
+        if (order.contains("create_revision") && order.indexOf("create_revision") < order.indexOf("version")) {
+            return true;
+        }
+        throw new IllegalArgumentException(
+                "some fields of get are missing, so it is not clear whether the keys are in Base64");
     }
 
     /** Passes on the fields as ordinary keys, which happen to have these names. */
@@ -50,7 +83,7 @@ final class PrintedKey {
         }
         Bytes value =
                 Optional.ofNullable(fields.get("value")).map(KeyEntry::value).orElse(Bytes.EMPTY);
-        return base64
+        return isBase64()
                 ? new KeyEntry(fromBase64(key.value()), fromBase64(value), key.line(), lease())
                 : new KeyEntry(keyCell(key.value()), valueCell(value), key.line(), lease());
     }
@@ -62,7 +95,7 @@ final class PrintedKey {
             return 0;
         }
         try {
-            return decimalLease
+            return numbers.contains("lease")
                     ? Long.parseLong(lease.value().text())
                     : Long.parseUnsignedLong(lease.value().text(), 16);
         } catch (NumberFormatException e) {

@@ -121,6 +121,8 @@ class KeyFileTest {
                     a: 1;b:                   | line 2: b has no value
                     a: 1;b: {c: 1}            | line 2: the value of b is a list or an object
                     a: [1]                    | line 1: the value of a is a list or an object
+                    a: {value: 1}             | the value of a is a list or an object
+                    a: {value: 1, lease: x}   | the lease of a is not a hexadecimal ID
                     a: {base64: AA==, b: 1}   | the value of a is a list or an object
                     a: {base64: '?'}          | line 1: the Base64 text is not valid
                     a: &x 1;b: *x             | line 2: YAML aliases and tags
@@ -161,6 +163,7 @@ class KeyFileTest {
     @ValueSource(
             strings = {
                 "{'key':'/a','value':'1','version':'1','create_revision':'2','mod_revision':'2','lease':'0'}",
+                "{'key':'/a','value':'1','version':1,'create_revision':2,'mod_revision':2,'lease':null}",
                 "{'key':'L2E=','create_revision':2,'mod_revision':2,'version':1,'value':'MQ=='}",
                 "{'header':{'cluster_id':14841639068965178418,'revision':2},'kvs':[{'key':'L2E=','mod_revision':2,'value':'MQ=='}],'count':1}"
             })
@@ -184,6 +187,7 @@ class KeyFileTest {
                 "{'header':{'cluster_id':1},'kvs':[{'key':'L2E=','mod_revision':2,'value':'MQ=='}],'more':true} | incomplete",
                 "{'header':{'cluster_id':1},'kvs':[{'key':'/a!','mod_revision':2,'value':'MQ=='}]} | Base64",
                 "{'header':{'cluster_id':1},'kvs':[1]} | no key",
+                "{'key':'/app','value':'abcd','mod_revision':2} | Base64",
                 "{'header':{'cluster_id':1,'kvs':[ | not valid JSON"
             })
     void refusesOutputOfGetThatWouldDamageKeys(String json, String reason) {
