@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * @param store of the CA that the port trusts
  * @param recovering whether hosts that cannot be read may be gone for good
  */
-record CopyRevocationList(
+public record CopyRevocationList(
         NodeLayout member, Setting option, List<NodeLayout> others, PkiStore store, boolean recovering)
         implements Step {
 
@@ -68,7 +68,7 @@ record CopyRevocationList(
         return Stage.parallel(steps, step -> step);
     }
 
-    private Path path() {
+    public Path path() {
         return member.node().settings().path(option).orElseThrow();
     }
 

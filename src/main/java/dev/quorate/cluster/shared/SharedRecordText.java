@@ -1,5 +1,6 @@
 package dev.quorate.cluster.shared;
 
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.base.job.Tolerated;
 import dev.quorate.model.spec.NodeSpec;
@@ -23,7 +24,9 @@ final class SharedRecordText {
     static final int MAX_BYTES = 1 << 20;
 
     private static final String HEADING = "quorate-shared-record ";
-    private static final int FORMAT = 1;
+    /** It differs from format 1 only by the mark of the safe defaults, which a release that does not know it would take away. */
+    private static final int FORMAT = 2;
+
     private static final String CHECKSUM = "sha256 ";
     private static final Pattern ID = Pattern.compile("[0-9a-f]{12}");
     private static final Pattern FIRST_LINE = Pattern.compile(HEADING + "(\\d{1,9})\n");
@@ -32,7 +35,7 @@ final class SharedRecordText {
 
     static String of(SharedRecord record) {
         List<String> lines = new ArrayList<>(List.of(
-                HEADING + FORMAT,
+                HEADING + (record.files().text(StateFile.SAFE_DEFAULTS).isPresent() ? FORMAT : 1),
                 "id " + record.id(),
                 "ancestors " + String.join(" ", record.ancestors()),
                 "name " + record.name()));
@@ -77,7 +80,7 @@ final class SharedRecordText {
     static Optional<SharedRecord> parse(String text) {
         String body = text.substring(0, text.lastIndexOf("\n" + CHECKSUM) + 1);
         if (text.length() > MAX_BYTES
-                || !text.startsWith(HEADING + FORMAT + "\n")
+                || !(text.startsWith(HEADING + FORMAT + "\n") || text.startsWith(HEADING + "1\n"))
                 || !withChecksum(body).equals(text)) {
             return Optional.empty();
         }

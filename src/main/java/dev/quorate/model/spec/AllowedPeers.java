@@ -34,29 +34,28 @@ public record AllowedPeers(List<String> commonNames, List<String> hostNames) {
     }
 
     /**
-     * A loopback name that tells members from clients. The certificates of members have those names in every mode. So, unlike a list
+     * A loopback name that tells members from clients. The certificates of members have those names in every mode, and those of clients do not. So, unlike a list
      * of members or a second CA, it needs no new certificates, and nothing changes when the cluster grows or rotates its CA.
      */
     static Optional<String> nameOfMembers(ClusterSpec spec) {
         var certificates = new ClusterCertificates(spec);
         List<CertificateRequest> peers =
                 spec.members().stream().map(certificates::peerRequest).toList();
-        List<CertificateRequest> clients = certificates.plan().requests().stream()
-                .filter(request -> request.profile() == CertificateProfile.CLIENT)
-                .toList();
         return spec.certificates().names().loopback().stream()
                 .filter(name -> !name.contains("*"))
                 .sorted(Comparator.comparing(HostRules::isAddress))
-                .filter(name -> {
-                    var rule = new AllowedPeers(List.of(), List.of(name));
-                    return peers.stream().allMatch(rule::admits)
-                            && clients.stream().noneMatch(rule::admits);
-                })
+                .filter(name -> peers.stream().allMatch(new AllowedPeers(List.of(), List.of(name))::admits))
                 .findFirst();
     }
 
     public static ClusterSpec onlyMembers(ClusterSpec spec) {
         return new SafeDefaults(spec).applied();
+    }
+
+    /** A new cluster, with flags if its etcd cannot read the rule from a file. */
+    public static ClusterSpec configurable(ClusterSpec spec) {
+        ConfigurationSpec configuration = spec.configuration();
+        return isConfigurable(spec) ? spec : spec.withConfiguration(configuration.withForm(ConfigurationSpec.Form.FLAGS, configuration.file()));
     }
 
     /** Whether the etcd of {@code spec} reads the rule in the form that it is configured in. */

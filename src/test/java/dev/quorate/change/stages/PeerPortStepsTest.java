@@ -1,5 +1,10 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.adapter.x509.RevocationReason;
+import dev.quorate.adapter.x509.RevocationList;
+import java.time.Instant;
+import java.math.BigInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.FileAccess;
@@ -27,6 +32,8 @@ class PeerPortStepsTest {
     private static final String RULE = "configuration: {options: {peer-cert-allowed-hostname: localhost}}";
     private static final String NO_NAME = "certificates: {loopback-names: [127.0.0.1]}";
     private static final Path LIST = Path.of("/etc/etcd/ca.crl");
+
+    private static final String WITH_LIST = "configuration: {options: {peer-crl-file: %s}}".formatted(LIST);
 
     private PkiStore pki;
 
@@ -61,20 +68,54 @@ class PeerPortStepsTest {
     }
 
     @Test
-    void aMissingListComesFromAnotherMemberRatherThanFromThisMachine() throws Exception {
-        List<NodeLayout> members =
-                CertifiedMembers.of(pki, "configuration: {form: flags, options: {peer-crl-file: %s}}".formatted(LIST));
-        var step = new CopyRevocationList(
-                members.getFirst(), Setting.PEER_CRL_FILE, List.of(members.getLast()), pki, false);
-        assertThat(step.inspect()).isInstanceOf(StepState.Blocked.class);
-        Files.writeString(pki.directory().resolve(StoreRevocations.LIST), "older");
-        assertThat(step.inspect()).isInstanceOf(StepState.Needed.class);
-        ((FakeHost) members.getLast().host()).withFile(LIST, "newer", FileAccess.PUBLIC);
+    void aHostGetsAllThatAnybodyHasRevoked() throws Exception {
+        List<NodeLayout> members = CertifiedMembers.of(pki, WITH_LIST);
+        Step step = copy(members, false);
+        step.apply();
+        assertThat(revokedOn(members.getFirst())).isEmpty();
+        assertThat(step.inspect()).isEqualTo(StepState.done());
 
+        give(members.getFirst(), BigInteger.ONE);
+        give(members.getLast(), BigInteger.TWO);
+        assertThat(step.inspect()).isInstanceOf(StepState.Needed.class);
         step.apply();
 
-        assertThat(members.getFirst().host().files().presentText(LIST)).contains("newer");
+        assertThat(revokedOn(members.getFirst())).containsExactlyInAnyOrder(BigInteger.ONE, BigInteger.TWO);
         assertThat(step.inspect()).isEqualTo(StepState.done());
+    }
+
+    @Test
+    void onlyARecoveryGoesOnIfNoListCanBeRead() throws Exception {
+        List<NodeLayout> members = CertifiedMembers.of(pki, WITH_LIST);
+        ((FakeHost) members.getLast().host()).withFile(LIST, "damaged", FileAccess.PUBLIC);
+
+        assertThat(copy(members, false).inspect()).isInstanceOf(StepState.Blocked.class);
+        assertThat(copy(members, true).inspect()).isInstanceOf(StepState.Needed.class);
+    }
+
+    @Test
+    void aRevocationThatOnlyThisMachineKnowsLocksNoMemberOut() throws Exception {
+        List<NodeLayout> members = CertifiedMembers.of(pki, WITH_LIST);
+        BigInteger serial = pki.require("etcd2-peer").certificate().serial();
+        Files.write(pki.directory().resolve(StoreRevocations.LIST), listOf(serial));
+
+        assertThat(copy(members, false).inspect()).isInstanceOf(StepState.Blocked.class).asString().contains("pki renew");
+    }
+
+    private Step copy(List<NodeLayout> members, boolean recovering) {
+        return new CopyRevocationList(members.getFirst(), Setting.PEER_CRL_FILE, List.of(members.getLast()), pki, recovering);
+    }
+
+    private byte[] listOf(BigInteger serial) {
+        return new StoreRevocations(pki).current(List.of(new RevocationList.Entry(serial, Instant.EPOCH, RevocationReason.UNSPECIFIED)));
+    }
+
+    private void give(NodeLayout member, BigInteger serial) throws InterruptedException {
+        member.host().files().write(LIST, listOf(serial), FileAccess.PUBLIC);
+    }
+
+    private static List<BigInteger> revokedOn(NodeLayout member) throws InterruptedException {
+        return RevocationList.parse(member.host().files().read(LIST)).orElseThrow().stream().map(RevocationList.Entry::serial).toList();
     }
 
     private StepState change(String before, String after, boolean issued) throws Exception {

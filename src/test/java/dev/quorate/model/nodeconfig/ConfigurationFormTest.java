@@ -1,5 +1,6 @@
 package dev.quorate.model.nodeconfig;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -110,11 +111,25 @@ class ConfigurationFormTest {
 
     @Test
     void aFileGetsNothingThatEtcdWouldNotReadFromIt() {
-        NodeSettings settings = setting("client-crl-file: /etc/etcd/pki/revoked.crl");
+        NodeSettings settings = setting("peer-cert-allowed-hostname: one,two");
+        var version = new EtcdVersion(3, 4, 23);
 
-        assertThat(ConfigurationForm.FLAGS.render(settings, V3_5)).contains("--client-crl-file=");
-        assertThatThrownBy(() -> ConfigurationForm.YAML_FILE.render(settings, V3_5))
-                .hasMessage("etcd 3.5.30 cannot read client-crl-file from a configuration file");
+        assertThat(ConfigurationForm.FLAGS.render(settings, version)).contains("--peer-cert-allowed-hostname=");
+        assertThatThrownBy(() -> ConfigurationForm.YAML_FILE.render(settings, version))
+                .hasMessage("etcd 3.4.23 cannot read peer-cert-allowed-hostname from a configuration file");
+    }
+
+    @Test
+    void undocumentedKeysCarryTheListsAndAnOldReleasesPeerName() {
+        NodeSettings settings = setting("peer-cert-allowed-hostname: localhost").with(Setting.CLIENT_CRL_FILE, "/a").with(Setting.PEER_CRL_FILE, "/b");
+        var version = new EtcdVersion(3, 4, 23);
+
+        String text = ConfigurationForm.YAML_FILE.render(settings, version);
+
+        assertThat(text).isEqualTo("ClientTLSInfo:\n  CRLFile: /a\nPeerTLSInfo:\n  CRLFile: /b\n  AllowedHostname: localhost\n");
+        FoundSettings found = YamlReader.read("file", text, new EtcdOptions(Optional.of(version)));
+        assertThat(found.settings()).isEqualTo(settings);
+        assertThat(found.faults()).isEmpty();
     }
 
     private static NodeSettings setting(String line) {

@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.adapter.etcd.Advisories;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adoption.Adoption;
@@ -37,7 +38,7 @@ record NewCluster(ClusterFiles files, Supplier<String> tokens) {
         ClusterSpec spec = members.isEmpty() ? named : named.withMembers(members);
         ClusterSpec versioned = spec.withEtcd(
                 at(spec.etcd(), invocation.get(ClusterFlags.ETCD_VERSION).orElseGet(() -> best(spec))));
-        return versioned.withSsh(versioned.ssh().overlaidBy(ClusterFlags.ssh(invocation)));
+        return AllowedPeers.configurable(versioned).withSsh(versioned.ssh().overlaidBy(ClusterFlags.ssh(invocation)));
     }
 
     /** etcdutl exists since 3.5. */

@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.change.stages.CopyRevocationList;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.base.failure.ExitCode;
@@ -113,7 +114,8 @@ record OfflinePlan(OperationContext cluster) {
             case AdmitUsers _ -> spec.profile().stream().flatMap(profile -> profile.users().stream());
             case PrepareDirectories _ -> member.directories().stream().map(Object::toString);
             case PrepareLogDirectory _ -> Stream.of(member.node().logDirectory().toString());
-            case DistributeCertificates _ ->
+            case CopyRevocationList list -> Stream.of(list.path() + " " + FileAccess.PUBLIC);
+ case DistributeCertificates _ ->
                 member.certificates(cluster.pki().directory(), ClientSettings.authority(spec, cluster.pki())).stream()
                         .map(file -> file.target() + " " + file.access());
             case ConfigureFirewall _ ->

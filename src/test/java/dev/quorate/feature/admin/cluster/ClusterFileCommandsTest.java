@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.model.spec.SafeDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -248,13 +249,13 @@ class ClusterFileCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3.4.23, FLAGS", "3.5.14, FLAGS", "3.5.16, YAML", "3.6.16, YAML", "3.7.5, YAML"})
+    @CsvSource({"3.4.23, YAML", "3.5.14, FLAGS", "3.5.16, YAML", "3.6.16, YAML", "3.7.5, YAML"})
     void initAllowsOnlyTheCertificatesOfMembersAsPeers(String version, ConfigurationSpec.Form form) throws Exception {
         FakeInvocation init =
                 console.run("cluster", "init", "prod", "--member", "a=10.0.0.1", "--etcd-version", version);
 
-        ClusterSpec spec = ClusterFile.load(console.file("prod"));
-        assertThat(init.notes()).noneMatch(note -> note.contains("blocker"));
+        ClusterSpec spec = new SafeDefaults(ClusterFile.load(console.file("prod"))).applied();
+ assertThat(init.notes()).noneMatch(note -> note.contains("blocker"));
         assertThat(spec.configuration().form()).isEqualTo(form);
         assertThat(ClusterAuthority.ofClients(spec).requests())
                 .filteredOn(

@@ -165,7 +165,7 @@ class HostsE2E {
         Path file = home.resolve("one.yaml");
         Files.writeString(
                 file,
-                "name: one\nssh: { user: ops, sudo: none }\nmembers:\n  - { name: etcd1, address: %s }\n"
+                "name: one\netcd: {version: 3.5.30}\nssh: { user: ops, sudo: none }\nmembers:\n  - { name: etcd1, address: %s }\n"
                         .formatted(hosts.address("etcd1")));
 
         try (TerminalDriver terminal = console()) {

@@ -120,7 +120,7 @@ class ClusterDocumentTest {
         3.6.16 | feature-gates: PriorityRequest=true  | etcd 3.6.16 has no feature gate PriorityRequest; remove the feature gate, or use another version of etcd
         3.7.3  | corrupt-check-time: 600000000000     | "600000000000" is not a valid value for --corrupt-check-time; specify a duration such as 5s
         3.7.3  | auto-compaction-mode: hourly         | "hourly" is not a valid value for --auto-compaction-mode; specify one of periodic, revision
-        3.7.3  | client-crl-file: /x                  | etcd 3.7.3 cannot read client-crl-file from a configuration file; remove the option, or change the form of the configuration to environment or flags
+        3.5.14 | peer-cert-allowed-hostname: x        | etcd 3.5.14 cannot read peer-cert-allowed-hostname from a configuration file; remove the option, or change the form of the configuration to environment or flags
         3.7.3  | discovery-token: x                   | discovery-token cannot be set as an option because it is derived from other settings; use members instead
         """)
     void refusesOptionsThatTheVersionDoesNotHave(String version, String option, String fault) {

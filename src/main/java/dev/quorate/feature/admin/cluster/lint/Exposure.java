@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.cluster.lint;
 
+import dev.quorate.model.spec.SafeDefaults;
+import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.kernel.finding.Check;
 import dev.quorate.kernel.finding.Findings;
 import dev.quorate.model.spec.ClusterSpec;
@@ -29,6 +31,12 @@ final class Exposure implements Check<ClusterSpec> {
             metrics(ports.metrics().getAsInt(), guarded, findings);
         }
         firewall(spec, findings);
+        if (!AllowedPeers.facingClients(new SafeDefaults(spec).applied()).stream().allMatch(AllowedPeers::restricts)) {
+            findings.warning(
+                    "configuration.options",
+                    "the peer port accepts client certificates, so a client can impersonate a member",
+                    "set peer-cert-allowed-hostname to a name in certificates.loopback-names that no client has");
+        }
     }
 
     private static void metrics(int port, boolean guarded, Findings findings) {
