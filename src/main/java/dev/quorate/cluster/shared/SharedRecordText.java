@@ -1,8 +1,8 @@
 package dev.quorate.cluster.shared;
 
-import dev.quorate.cluster.state.StateFile;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.base.job.Tolerated;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.spec.NodeSpec;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;

@@ -2,7 +2,6 @@ package dev.quorate.model.spec;
 
 import dev.quorate.adapter.x509.AlternativeName;
 import dev.quorate.adapter.x509.Certificate;
-import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.model.nodeconfig.NodeSettings;
@@ -55,7 +54,9 @@ public record AllowedPeers(List<String> commonNames, List<String> hostNames) {
     /** A new cluster, with flags if its etcd cannot read the rule from a file. */
     public static ClusterSpec configurable(ClusterSpec spec) {
         ConfigurationSpec configuration = spec.configuration();
-        return isConfigurable(spec) ? spec : spec.withConfiguration(configuration.withForm(ConfigurationSpec.Form.FLAGS, configuration.file()));
+        return isConfigurable(spec)
+                ? spec
+                : spec.withConfiguration(configuration.withForm(ConfigurationSpec.Form.FLAGS, configuration.file()));
     }
 
     /** Whether the etcd of {@code spec} reads the rule in the form that it is configured in. */

@@ -1,25 +1,25 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.kernel.plan.Step;
-import dev.quorate.adapter.x509.RevocationReason;
-import dev.quorate.adapter.x509.RevocationList;
-import java.time.Instant;
-import java.math.BigInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.x509.RevocationList;
+import dev.quorate.adapter.x509.RevocationReason;
 import dev.quorate.adoption.CheckCertificates;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.start.CertificatesInUse;
+import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRevocations;
 import dev.quorate.testing.CertifiedMembers;
 import dev.quorate.testing.FakeHost;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,15 +99,20 @@ class PeerPortStepsTest {
         BigInteger serial = pki.require("etcd2-peer").certificate().serial();
         Files.write(pki.directory().resolve(StoreRevocations.LIST), listOf(serial));
 
-        assertThat(copy(members, false).inspect()).isInstanceOf(StepState.Blocked.class).asString().contains("pki renew");
+        assertThat(copy(members, false).inspect())
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("pki renew");
     }
 
     private Step copy(List<NodeLayout> members, boolean recovering) {
-        return new CopyRevocationList(members.getFirst(), Setting.PEER_CRL_FILE, List.of(members.getLast()), pki, recovering);
+        return new CopyRevocationList(
+                members.getFirst(), Setting.PEER_CRL_FILE, List.of(members.getLast()), pki, recovering);
     }
 
     private byte[] listOf(BigInteger serial) {
-        return new StoreRevocations(pki).current(List.of(new RevocationList.Entry(serial, Instant.EPOCH, RevocationReason.UNSPECIFIED)));
+        return new StoreRevocations(pki)
+                .current(List.of(new RevocationList.Entry(serial, Instant.EPOCH, RevocationReason.UNSPECIFIED)));
     }
 
     private void give(NodeLayout member, BigInteger serial) throws InterruptedException {
@@ -115,7 +120,9 @@ class PeerPortStepsTest {
     }
 
     private static List<BigInteger> revokedOn(NodeLayout member) throws InterruptedException {
-        return RevocationList.parse(member.host().files().read(LIST)).orElseThrow().stream().map(RevocationList.Entry::serial).toList();
+        return RevocationList.parse(member.host().files().read(LIST)).orElseThrow().stream()
+                .map(RevocationList.Entry::serial)
+                .toList();
     }
 
     private StepState change(String before, String after, boolean issued) throws Exception {

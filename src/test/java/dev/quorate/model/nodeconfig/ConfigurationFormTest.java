@@ -1,6 +1,5 @@
 package dev.quorate.model.nodeconfig;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import dev.quorate.testing.Golden;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -121,12 +121,16 @@ class ConfigurationFormTest {
 
     @Test
     void undocumentedKeysCarryTheListsAndAnOldReleasesPeerName() {
-        NodeSettings settings = setting("peer-cert-allowed-hostname: localhost").with(Setting.CLIENT_CRL_FILE, "/a").with(Setting.PEER_CRL_FILE, "/b");
+        NodeSettings settings = setting("peer-cert-allowed-hostname: localhost")
+                .with(Setting.CLIENT_CRL_FILE, "/a")
+                .with(Setting.PEER_CRL_FILE, "/b");
         var version = new EtcdVersion(3, 4, 23);
 
         String text = ConfigurationForm.YAML_FILE.render(settings, version);
 
-        assertThat(text).isEqualTo("ClientTLSInfo:\n  CRLFile: /a\nPeerTLSInfo:\n  CRLFile: /b\n  AllowedHostname: localhost\n");
+        assertThat(text)
+                .isEqualTo(
+                        "ClientTLSInfo:\n  CRLFile: /a\nPeerTLSInfo:\n  CRLFile: /b\n  AllowedHostname: localhost\n");
         FoundSettings found = YamlReader.read("file", text, new EtcdOptions(Optional.of(version)));
         assertThat(found.settings()).isEqualTo(settings);
         assertThat(found.faults()).isEmpty();

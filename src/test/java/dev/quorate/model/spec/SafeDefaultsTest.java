@@ -1,13 +1,13 @@
 package dev.quorate.model.spec;
 
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.model.nodeconfig.Setting;
-import java.util.List;
 import dev.quorate.model.spec.file.Example;
 import dev.quorate.testing.CertifiedMembers;
 import java.util.ArrayList;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,9 +26,14 @@ class SafeDefaultsTest {
         """)
     void everyFormOfEveryReleaseCarriesThem(String release, String checks) {
         for (String form : List.of("yaml", "environment", "flags", "variables")) {
-            ClusterSpec spec = CertifiedMembers.spec("etcd: {version: %s}, configuration: {form: %s}".formatted(release, form));
+            ClusterSpec spec =
+                    CertifiedMembers.spec("etcd: {version: %s}, configuration: {form: %s}".formatted(release, form));
 
-            assertThat(added(spec)).as(form).containsExactlyInAnyOrder((checks + " peer-cert-allowed-hostname=localhost client-crl-file=/etc/etcd/pki/ca.crl peer-crl-file=/etc/etcd/pki/ca.crl").split(" "));
+            assertThat(added(spec))
+                    .as(form)
+                    .containsExactlyInAnyOrder((checks
+                                    + " peer-cert-allowed-hostname=localhost client-crl-file=/etc/etcd/pki/ca.crl peer-crl-file=/etc/etcd/pki/ca.crl")
+                            .split(" "));
         }
     }
 
@@ -63,7 +68,11 @@ class SafeDefaultsTest {
     @EnumSource
     void everyExampleGetsAll(Example example) {
         assertThat(new SafeDefaults(example.spec()).applied().configuration().options())
-                .containsKeys(Setting.INITIAL_CORRUPT_CHECK, Setting.PEER_CERT_ALLOWED_HOSTNAME, Setting.CLIENT_CRL_FILE, Setting.PEER_CRL_FILE);
+                .containsKeys(
+                        Setting.INITIAL_CORRUPT_CHECK,
+                        Setting.PEER_CERT_ALLOWED_HOSTNAME,
+                        Setting.CLIENT_CRL_FILE,
+                        Setting.PEER_CRL_FILE);
     }
 
     @Test
@@ -71,8 +80,12 @@ class SafeDefaultsTest {
         var defaults = new SafeDefaults(newest("configuration: {options: {feature-gates: LeaseCheckpoint=true}}"));
 
         assertThat(defaults.command(defaults.corruptionChecks()))
-                .isEqualTo("cluster up --option feature-gates=LeaseCheckpoint=true,CompactHashCheck=true,InitialCorruptCheck=true");
-        assertThat(new SafeDefaults(newest("configuration: {options: {%s}}".formatted(CHECKS.replaceFirst("=(.*)", ": '$1'")))).corruptionChecks()).isEmpty();
+                .isEqualTo(
+                        "cluster up --option feature-gates=LeaseCheckpoint=true,CompactHashCheck=true,InitialCorruptCheck=true");
+        assertThat(new SafeDefaults(newest(
+                                "configuration: {options: {%s}}".formatted(CHECKS.replaceFirst("=(.*)", ": '$1'"))))
+                        .corruptionChecks())
+                .isEmpty();
     }
 
     private static ClusterSpec newest(String settings) {
@@ -86,8 +99,15 @@ class SafeDefaultsTest {
     }
 
     private static List<String> options(ClusterSpec spec) {
-        return new MemberSettings(spec).of(spec.members().getFirst(), MemberSettings.State.NEW)
-                .namedFor(spec.etcd().version(), spec.configuration().form().rendered())
-                .values().entrySet().stream().map(Object::toString).toList();
+        return new MemberSettings(spec)
+                        .of(spec.members().getFirst(), MemberSettings.State.NEW)
+                        .namedFor(
+                                spec.etcd().version(),
+                                spec.configuration().form().rendered())
+                        .values()
+                        .entrySet()
+                        .stream()
+                        .map(Object::toString)
+                        .toList();
     }
 }

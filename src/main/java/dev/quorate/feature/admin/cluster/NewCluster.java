@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.adapter.etcd.Advisories;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adoption.Adoption;
@@ -8,6 +7,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.NodeSpec;

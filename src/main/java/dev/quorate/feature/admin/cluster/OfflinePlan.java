@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.change.stages.CopyRevocationList;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.base.failure.ExitCode;
@@ -8,6 +7,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.runtime.systemd.WriteUnit;
+import dev.quorate.change.stages.CopyRevocationList;
 import dev.quorate.change.step.certificate.DistributeCertificates;
 import dev.quorate.change.step.certificate.IssueCertificates;
 import dev.quorate.change.step.host.AdmitUsers;
@@ -115,7 +115,7 @@ record OfflinePlan(OperationContext cluster) {
             case PrepareDirectories _ -> member.directories().stream().map(Object::toString);
             case PrepareLogDirectory _ -> Stream.of(member.node().logDirectory().toString());
             case CopyRevocationList list -> Stream.of(list.path() + " " + FileAccess.PUBLIC);
- case DistributeCertificates _ ->
+            case DistributeCertificates _ ->
                 member.certificates(cluster.pki().directory(), ClientSettings.authority(spec, cluster.pki())).stream()
                         .map(file -> file.target() + " " + file.access());
             case ConfigureFirewall _ ->

@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.model.spec.SafeDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +12,7 @@ import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.SafeDefaults;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.Example;
 import dev.quorate.testing.FakeInvocation;
@@ -255,7 +255,7 @@ class ClusterFileCommandsTest {
                 console.run("cluster", "init", "prod", "--member", "a=10.0.0.1", "--etcd-version", version);
 
         ClusterSpec spec = new SafeDefaults(ClusterFile.load(console.file("prod"))).applied();
- assertThat(init.notes()).noneMatch(note -> note.contains("blocker"));
+        assertThat(init.notes()).noneMatch(note -> note.contains("blocker"));
         assertThat(spec.configuration().form()).isEqualTo(form);
         assertThat(ClusterAuthority.ofClients(spec).requests())
                 .filteredOn(

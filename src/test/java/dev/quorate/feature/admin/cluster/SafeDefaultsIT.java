@@ -1,22 +1,22 @@
 package dev.quorate.feature.admin.cluster;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import dev.quorate.testing.etcd.Shell;
-import dev.quorate.Program;
-import java.nio.file.Path;
-import dev.quorate.testing.LocalCluster;
-import java.util.List;
-import java.nio.file.Files;
-import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.etcd.Endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.Program;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import dev.quorate.testing.etcd.EtcdBinaries;
 
 /** A new cluster has the safe defaults and keeps them. An older one gets them only if its operator asks. */
 class SafeDefaultsIT {
@@ -34,7 +34,8 @@ class SafeDefaultsIT {
             Program quorate = new Program(home).findingEtcd();
             String text = cluster.known().document().text();
             Path file = Files.writeString(home.resolve("lab.yaml"), text.replaceFirst("(?m)^  version: .*\\n", ""));
-            assertThat(quorate.commandFails("cluster up --yes --file " + file).errorText()).contains("does not specify etcd.version");
+            assertThat(quorate.commandFails("cluster up --yes --file " + file).errorText())
+                    .contains("does not specify etcd.version");
 
             Files.writeString(file, text);
             quorate.commandSucceeds("cluster up --yes --file " + file);
@@ -46,7 +47,9 @@ class SafeDefaultsIT {
             assertNoPlan(quorate, file);
             forgetRecord(cluster);
             assertNoPlan(quorate, file);
-            assertThat(quorate.commandSucceeds("cluster up --yes --file " + file).text()).doesNotContain("Restart");
+            assertThat(quorate.commandSucceeds("cluster up --yes --file " + file)
+                            .text())
+                    .doesNotContain("Restart");
             assertNoPlan(quorate, file);
         }
     }
@@ -65,9 +68,16 @@ class SafeDefaultsIT {
             assertThat(peerPortAcceptsClient(cluster)).isTrue();
 
             String report = quorate.runCommand("doctor lab").text();
-            List<String> commands = Pattern.compile("'(cluster up --option [^']+)'").matcher(report).results().map(found -> found.group(1)).distinct().toList();
+            List<String> commands = Pattern.compile("'(cluster up --option [^']+)'")
+                    .matcher(report)
+                    .results()
+                    .map(found -> found.group(1))
+                    .distinct()
+                    .toList();
             assertThat(report).contains(FINDINGS);
-            assertThat(commands).hasSize(3).allSatisfy(command -> quorate.commandSucceeds(command + " --yes --allow-outage"));
+            assertThat(commands)
+                    .hasSize(3)
+                    .allSatisfy(command -> quorate.commandSucceeds(command + " --yes --allow-outage"));
 
             assertProtected(cluster, quorate);
             assertNoPlan(quorate, file);
@@ -78,11 +88,14 @@ class SafeDefaultsIT {
         assertThat(peerPortAcceptsClient(cluster)).isFalse();
         assertThat(quorate.runCommand("doctor lab").text()).contains("Checked:").doesNotContain(FINDINGS);
         assertThat(cluster.host("etcd1").root().resolve("etc/etcd/pki/ca.crl")).isNotEmptyFile();
-        assertThat(cluster.layout("etcd1").node().configuration().file()).content().containsPattern("(?i)initial.?corrupt.?check(: |=)true");
+        assertThat(cluster.layout("etcd1").node().configuration().file())
+                .content()
+                .containsPattern("(?i)initial.?corrupt.?check(: |=)true");
     }
 
     private static void assertNoPlan(Program quorate, Path file) {
-        assertThat(quorate.commandSucceeds("cluster plan --file " + file).text()).contains("already up to date");
+        assertThat(quorate.commandSucceeds("cluster plan --file " + file).text())
+                .contains("already up to date");
     }
 
     private static void forgetJournal(LocalCluster cluster) {
@@ -95,7 +108,8 @@ class SafeDefaultsIT {
     }
 
     private static boolean peerPortAcceptsClient(LocalCluster cluster) {
-        var port = new Endpoint("https://%s:2380".formatted(cluster.layout("etcd1").member().address()));
+        var port = new Endpoint(
+                "https://%s:2380".formatted(cluster.layout("etcd1").member().address()));
         try (EtcdClient client = cluster.connect()) {
             return client.page(port, "/members").isPresent();
         }

@@ -79,7 +79,7 @@ class BackupsAndDoctorIT {
     void aScheduleSavesVerifiedSnapshotsAndKeepsTheNewest() {
         assertThat(prod().run("doctor", "--period=1ms").output())
                 .contains("no snapshot or continuous backup of this cluster")
-                .contains("the peer port accepts client certificates")
+                .doesNotContain("client-as-peer", "no-corruption-check", "no-revocation-list")
                 .doesNotContain("cluster file", "sets force-new-cluster")
                 .doesNotContainPattern("host(?!name=)(?<!=localhost)");
         assertThat(prod().fails("snapshot", "schedule", "--every=7m").errorText())

@@ -22,7 +22,7 @@ for certificate in etcd-peer etcd-client; do
     readable_by etcd "$pki/$certificate-key.pem"
 done
 same "files in $pki" "$(find $pki -type f -printf '%f\n' | sort | paste -sd' ')" \
-    "$(sorted ca.pem etcd-peer.pem etcd-peer-key.pem etcd-client.pem etcd-client-key.pem)"
+    "$(sorted ca.crl ca.pem etcd-peer.pem etcd-peer-key.pem etcd-client.pem etcd-client-key.pem)"
 keys_only $authority $pki/etcd-peer-key.pem $pki/etcd-client-key.pem
 
 variables=/etc/etcd.conf

@@ -36,7 +36,7 @@ same "usages of the key" "$(extension "$certificate" keyUsage)" \
 holds "is for both sides" grep -q 'TLS Web Client Authentication, TLS Web Server Authentication\|TLS Web Server Authentication, TLS Web Client Authentication' <(usages "$certificate")
 pair "$certificate" "$pki/$host.key" $authority
 owned "key" "$pki/$host.key" 600 etcd:etcd
-same "nothing else is in $pki" "$(find $pki -type f -printf '%f\n' | sort | paste -sd' ')" "$(sorted etcd-ca.crt "$host.crt" "$host.key")"
+same "nothing else is in $pki" "$(find $pki -type f -printf '%f\n' | sort | paste -sd' ')" "$(sorted ca.crl etcd-ca.crt "$host.crt" "$host.key")"
 readable_by etcd "$pki/$host.key"
 keys_only $authority "$pki/$host.key"
 owned "data" /var/lib/etcd 700 etcd:etcd

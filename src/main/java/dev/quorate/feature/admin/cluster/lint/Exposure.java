@@ -1,14 +1,14 @@
 package dev.quorate.feature.admin.cluster.lint;
 
-import dev.quorate.model.spec.SafeDefaults;
-import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.kernel.finding.Check;
 import dev.quorate.kernel.finding.Findings;
+import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.ConfigurationSpec.Listening;
 import dev.quorate.model.spec.ConfigurationSpec.Ports;
 import dev.quorate.model.spec.ConfigurationSpec.Reach;
 import dev.quorate.model.spec.FirewallSpec;
+import dev.quorate.model.spec.SafeDefaults;
 import java.util.List;
 
 /** Checks who can reach the members over the network. */
@@ -31,7 +31,8 @@ final class Exposure implements Check<ClusterSpec> {
             metrics(ports.metrics().getAsInt(), guarded, findings);
         }
         firewall(spec, findings);
-        if (!AllowedPeers.facingClients(new SafeDefaults(spec).applied()).stream().allMatch(AllowedPeers::restricts)) {
+        if (!AllowedPeers.facingClients(new SafeDefaults(spec).applied()).stream()
+                .allMatch(AllowedPeers::restricts)) {
             findings.warning(
                     "configuration.options",
                     "the peer port accepts client certificates, so a client can impersonate a member",

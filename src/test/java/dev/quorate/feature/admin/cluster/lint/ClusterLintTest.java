@@ -73,7 +73,7 @@ class ClusterLintTest {
             maxCharsPerColumn = 400,
             value = {
                 "certificates: {loopback-names: []} | 1:1 warning the peer port accepts client certificates",
-"token: etcd-cluster-1 | 10:1 warning the token etcd-cluster-1 is widely used",
+                "token: etcd-cluster-1 | 10:1 warning the token etcd-cluster-1 is widely used",
                 "token: TakenByAnother | 10:1 warning cluster old has the same token",
                 "token: my_secret_word | 10:1 note the token looks like a secret",
                 "certificates: {directory: /var/lib/etcd/cfssl} | 10:16 warning the certificates are inside the data"
