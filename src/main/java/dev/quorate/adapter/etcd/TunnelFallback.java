@@ -17,6 +17,11 @@ public interface TunnelFallback {
         return Optional.empty();
     }
 
+    /** Like {@link #entrance}, but also if the client connects directly; empty if the member has no host, or tunnels are off. */
+    default Optional<InetSocketAddress> entranceFromHost(Endpoint endpoint) {
+        return entrance(endpoint);
+    }
+
     /** Logs in to the hosts that carry {@code endpoints}. Returns when one endpoint can be tried, or all logins have failed. */
     default void logIn(List<Endpoint> endpoints) throws InterruptedException {}
 

@@ -2,9 +2,11 @@ package dev.quorate.adapter.x509;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import java.math.BigInteger;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +24,8 @@ public final class CertificateAuthority {
 
     private static final Usages AUTHORITY_USAGES =
             new Usages(EnumSet.of(KeyUsage.DIGITAL_SIGNATURE, KeyUsage.KEY_CERT_SIGN, KeyUsage.CRL_SIGN), Set.of());
+
+    private static final int SERIAL_BITS = 128;
 
     private final Certificate certificate;
     private final PrivateKey key;
@@ -43,7 +47,8 @@ public final class CertificateAuthority {
                         SubjectAttributes.encode(request.subject()),
                         request.subject(),
                         pair.getPublic(),
-                        Validity.from(clock.instant(), request.validity()))
+                        Validity.from(clock.instant(), request.validity()),
+                        randomSerial())
                 .constraints(constraints(request.pathLength()))
                 .usages(AUTHORITY_USAGES)
                 .identifiers(identifier, identifier)
@@ -104,8 +109,13 @@ public final class CertificateAuthority {
 
     /** Creates a key and a certificate for it. */
     public KeyedCertificate issue(CertificateRequest request) {
+        return issue(request, randomSerial());
+    }
+
+    /** The same with a given serial, to test a revocation list. Such a certificate must not be stored. */
+    public KeyedCertificate issue(CertificateRequest request, BigInteger serial) {
         KeyPair pair = KeyPairs.generate(request.keyType());
-        return new KeyedCertificate(sign(request, pair.getPublic()), pair);
+        return new KeyedCertificate(sign(request, pair.getPublic(), serial), pair);
     }
 
     /** Creates a key and a certificate for each request. */
@@ -116,11 +126,21 @@ public final class CertificateAuthority {
 
     /** Signs a certificate for an existing key. It expires no later than the authority's own certificate. */
     public Certificate sign(CertificateRequest request, PublicKey publicKey) {
+        return sign(request, publicKey, randomSerial());
+    }
+
+    /** 128 random bits, so that serials do not collide or reveal how many certificates exist. */
+    public static BigInteger randomSerial() {
+        return new BigInteger(SERIAL_BITS, new SecureRandom());
+    }
+
+    private Certificate sign(CertificateRequest request, PublicKey publicKey, BigInteger serial) {
         requireNames(request);
         Instant now = clock.instant();
         requireValid(now);
         Validity validity = Validity.from(now, request.validity()).within(certificate.validity());
-        CertificateStructure structure = new CertificateStructure(name(), request.subject(), publicKey, validity)
+        CertificateStructure structure = new CertificateStructure(
+                        name(), request.subject(), publicKey, validity, serial)
                 .constraints(new BasicConstraints(false))
                 .usages(request.usages())
                 .identifiers(
@@ -144,7 +164,8 @@ public final class CertificateAuthority {
                         name(),
                         certificate.subject(),
                         certificate.x509().getPublicKey(),
-                        Validity.from(clock.instant(), Duration.between(old.notBefore(), old.notAfter())))
+                        Validity.from(clock.instant(), Duration.between(old.notBefore(), old.notAfter())),
+                        randomSerial())
                 .constraints(constraints(certificate.pathLength()))
                 .usages(certificate.usages())
                 .identifiers(identifier, identifier)

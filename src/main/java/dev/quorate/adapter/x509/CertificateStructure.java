@@ -3,7 +3,6 @@ package dev.quorate.adapter.x509;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.PublicKey;
-import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,25 +29,18 @@ import org.bouncycastle.operator.ContentSigner;
 /** Builds a certificate, extension by extension, in the order that openssl users expect. */
 final class CertificateStructure {
 
-    private static final int SERIAL_BITS = 128;
-
     private final X509v3CertificateBuilder builder;
     private final boolean nameless;
 
-    CertificateStructure(X500Name issuer, Subject subject, PublicKey key, Validity validity) {
+    CertificateStructure(X500Name issuer, Subject subject, PublicKey key, Validity validity, BigInteger serial) {
         nameless = subject.attributes().isEmpty();
         builder = new X509v3CertificateBuilder(
                 issuer,
-                randomSerial(),
+                serial,
                 CertificateTime.of(validity.notBefore()),
                 CertificateTime.of(validity.notAfter()),
                 SubjectAttributes.encode(subject),
                 SubjectPublicKeyInfo.getInstance(key.getEncoded()));
-    }
-
-    /** 128 random bits, so that serials do not collide or reveal how many certificates exist. */
-    private static BigInteger randomSerial() {
-        return new BigInteger(SERIAL_BITS, new SecureRandom());
     }
 
     static byte[] keyIdentifier(PublicKey key) {

@@ -10,6 +10,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.ClientConnection;
 import dev.quorate.cluster.clients.ClientSurvey;
+import dev.quorate.cluster.clients.RefusalReason;
 import dev.quorate.cluster.clients.RefusedClient;
 import dev.quorate.cluster.clients.UnloggedRefusals;
 import dev.quorate.cluster.hosts.HostReply;
@@ -35,7 +36,8 @@ import java.util.stream.Stream;
  * The other members then still serve that client.
  *
  * <p>A client that was already being refused for the same reason does not halt it. Its address may be shared with one that works, and
- * this also lets an operator continue by repeating the command.
+ * this also lets an operator continue by repeating the command. Neither does a client whose certificate is revoked: a restart is the
+ * way to close its connections.
  *
  * <p>Where the log shows no refusals, a client that does not come back to the changed member halts the change too.
  *
@@ -229,6 +231,7 @@ public final class RefusalGate implements StepGate {
                     .toList();
             RefusedClient.in(changed.getKey().name(), lines).stream()
                     .filter(each -> addresses.contains(each.source()) && each.isLockedOut())
+                    .filter(each -> each.reason() != RefusalReason.REVOKED)
                     .filter(each -> !earlierRefusals.contains(List.of(each.source(), each.reason())))
                     .forEach(refused::add);
         }

@@ -3,8 +3,12 @@ package dev.quorate.change.stages;
 import dev.quorate.adapter.x509.AuthorityRequest;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.adapter.x509.RevocationList;
 import dev.quorate.adoption.CheckCertificates;
 import dev.quorate.adoption.CompareCertificates;
+import dev.quorate.base.failure.Interruption;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.certificate.DistributeCertificates;
@@ -22,11 +26,13 @@ import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The steps that give the members of a cluster their certificates, for each of its CAs. */
 record CertificateSteps(
@@ -61,7 +67,36 @@ record CertificateSteps(
                 authority.target(),
                 authority.store(pki),
                 new IssueCertificates.Signer(made, passphrases),
-                ofColleague.remaining(authority));
+                ofColleague.remaining(authority),
+                revokedOnHosts(authority));
+    }
+
+    /** This machine may still have the certificates of a joining member that a colleague has removed, and so revoked. */
+    private Set<String> revokedOnHosts(ClusterAuthority authority) {
+        Set<String> joining = cluster.joining().stream().map(NodeLayout::name).collect(Collectors.toSet());
+        if (joining.isEmpty()
+                || authority.store(pki).certificates().stream()
+                        .noneMatch(
+                                each -> each.member().filter(joining::contains).isPresent())) {
+            return Set.of();
+        }
+        Set<String> serials = new HashSet<>();
+        for (NodeLayout member : OperationContext.current(cluster.all())) {
+            try {
+                for (Path list : member.revocationLists().values()) {
+                    member.host()
+                            .files()
+                            .present(list)
+                            .flatMap(found -> RevocationList.parse(found.content()))
+                            .ifPresent(entries -> entries.forEach(entry -> serials.add(entry.serialText())));
+                }
+            } catch (OperatorException e) {
+                Tolerated.failure("read the revocation list of " + member.name(), e);
+            } catch (InterruptedException e) {
+                throw new Interruption(e);
+            }
+        }
+        return serials;
     }
 
     /** Installs the certificates of a member, or compares them with the cluster file if its host keeps its own. */
@@ -124,7 +159,8 @@ record CertificateSteps(
         Set<Path> awaited = new LinkedHashSet<>();
         for (ClusterAuthority authority : authorities()) {
             PkiStore store = authority.store(pki);
-            for (CertificateRequest request : store.missing(ofColleague.remaining(authority))) {
+            for (CertificateRequest request :
+                    store.missing(ofColleague.remaining(authority), revokedOnHosts(authority))) {
                 awaited.add(store.directory().resolve(request.files().certificate()));
                 awaited.add(store.directory().resolve(request.files().key()));
             }

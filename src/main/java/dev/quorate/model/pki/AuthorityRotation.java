@@ -122,13 +122,18 @@ public final class AuthorityRotation {
         return Files.exists(next.directory().resolve(NEW_KEYS));
     }
 
+    /** Whether an earlier release has done the second step, in which it kept the keys. */
+    public boolean hasSignedOldKeys() {
+        return isAdopted() && !replacesKeys();
+    }
+
     /** @throws OperatorException if the new authority may have signed the old keys: those certificates are public, and stay valid */
     public void requireKeysReplaceable() {
-        if (isAdopted() && !replacesKeys()) {
+        if (hasSignedOldKeys()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "this rotation cannot replace the keys, because the new CA has already signed them",
-                    "finish it with 'pki rotate-ca', then start another with 'pki rotate-ca --new-keys'");
+                    "finish it with 'pki rotate-ca', then start another with the same command");
         }
     }
 
@@ -192,12 +197,13 @@ public final class AuthorityRotation {
     }
 
     /**
-     * Makes the new authority sign all certificates again. From then on, the store trusts both
+     * Makes the new authority sign all certificates again, with new keys. From then on, the store trusts both
      * authorities.
      */
     public void adopt(PassphraseSource passphrases) {
         CertificateAuthority authority = next.authority(passphrases);
         if (!isAdopted()) {
+            replaceKeys();
             put(new CertificateChain(PemFiles.certificates(trusted())));
         }
         if (replacesKeys()) {
@@ -208,14 +214,9 @@ public final class AuthorityRotation {
 
     /** Only their owners can replace those keys. If the certificates stayed in the store, the next renewal would sign the old keys. */
     private void parkWithoutKeys() {
-        List<IssuedCertificate> foreign = unsigned().stream()
+        store.retire(unsigned().stream()
                 .filter(each -> !Files.exists(each.keyFile()))
-                .toList();
-        store.directoryPath().write(List.of(), transaction -> {
-            for (IssuedCertificate each : foreign) {
-                transaction.park(each.files().certificate());
-            }
-        });
+                .toList());
     }
 
     /** Makes the store trust only the new authority. */
@@ -242,6 +243,7 @@ public final class AuthorityRotation {
         if (!isFinished()) {
             throw new IllegalStateException("the rotation is not finished");
         }
+        new StoreRevocations(store).confirmByRotation();
         try {
             for (Path directory : DirectoryOperations.list(next.directory())) {
                 if (DirectoryOperations.isDirectory(directory)) {

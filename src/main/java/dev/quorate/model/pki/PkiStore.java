@@ -25,6 +25,7 @@ import java.security.PrivateKey;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -50,6 +51,9 @@ public final class PkiStore {
     public static final PassphraseSource NO_PASSPHRASE = what -> {
         throw OperatorException.of(ExitCode.INVALID_INPUT, what + " is encrypted", "unlock it first with pki unlock");
     };
+
+    /** The field of an index entry that ends an installation. */
+    private static final String REMOVED = "removed";
 
     private final StoreDirectory directory;
 
@@ -257,12 +261,18 @@ public final class PkiStore {
      * soon. If the authority's key is elsewhere, existing certificates need only serve the same purpose.
      */
     public List<CertificateRequest> missing(List<CertificateRequest> requests) {
+        return missing(requests, Set.of());
+    }
+
+    /** @param revokedElsewhere serials that a colleague may have revoked */
+    public List<CertificateRequest> missing(List<CertificateRequest> requests, Set<String> revokedElsewhere) {
         if (!hasAuthority()) {
             return requests;
         }
         Certificate authority = authorityCertificate();
         Map<String, IssuedCertificate> present = byName();
-        Set<String> revoked = new StoreRevocations(this).serials();
+        Set<String> revoked = new HashSet<>(new StoreRevocations(this).serials());
+        revoked.addAll(revokedElsewhere);
         Instant now = directory.clock().instant();
         return requests.stream()
                 .filter(request -> Optional.ofNullable(present.get(request.name()))
@@ -344,7 +354,32 @@ public final class PkiStore {
                 places.put(entry.get("where"), entry);
             }
         }
+        places.values().removeIf(entry -> !entry.get(REMOVED).isEmpty());
         return places;
+    }
+
+    /** Records that {@code host} no longer belongs to the cluster. */
+    public void forgetInstallations(String host) {
+        List<IndexEntry> removed = installations().values().stream()
+                .filter(entry -> entry.get("where").startsWith(host + ":"))
+                .map(entry -> entry.with(REMOVED, directory.clock().instant().toString()))
+                .toList();
+        if (!removed.isEmpty()) {
+            directory.write(removed, _ -> {});
+        }
+    }
+
+    /** Takes certificates out of the store. Like replaced files, theirs are kept under new names. */
+    public void retire(List<IssuedCertificate> certificates) {
+        if (certificates.isEmpty()) {
+            return;
+        }
+        directory.write(List.of(), transaction -> {
+            for (IssuedCertificate each : certificates) {
+                transaction.park(each.files().certificate());
+                transaction.park(each.files().key());
+            }
+        });
     }
 
     /** Whether {@code installation} is recorded as the latest one at its location. */

@@ -3,15 +3,12 @@ package dev.quorate.model.pki;
 import dev.quorate.adapter.x509.AuthorityRequest;
 import dev.quorate.adapter.x509.CertificateAuthority;
 import dev.quorate.adapter.x509.DirectoryFailures;
-import dev.quorate.adapter.x509.IssuedCertificate;
 import dev.quorate.adapter.x509.KeyedCertificate;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.adapter.x509.RevocationList;
 import dev.quorate.adapter.x509.RevocationReason;
 import dev.quorate.adapter.x509.Subject;
 import dev.quorate.adapter.x509.Validity;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -28,6 +25,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The revoked certificates of a store, and the revocation list that etcd reads as {@code client-crl-file} and {@code peer-crl-file}.
@@ -44,6 +43,9 @@ public record StoreRevocations(PkiStore store) {
     /** The field of an index entry that says that all members were seen to refuse the serial. */
     private static final String REFUSED = "refused";
 
+    /** The field that says that a rotation has removed its CA from all members. */
+    private static final String DISTRUSTED = "distrusted";
+
     /** Serials in lower-case hexadecimal. */
     public Set<String> serials() {
         return latest().keySet();
@@ -58,6 +60,36 @@ public record StoreRevocations(PkiStore store) {
             }
         });
         return pending;
+    }
+
+    /**
+     * The names, by serial, of the revoked certificates that may still work. One that has expired does not, and neither does one
+     * from before a finished rotation of the CA.
+     *
+     * @param read whether the members still read a list, so that an earlier test counts
+     */
+    public Map<String, String> open(boolean read) {
+        Map<String, String> open = new LinkedHashMap<>();
+        latest().forEach((serial, entry) -> {
+            if (entry.get(DISTRUSTED).isEmpty() && (!read || entry.get(REFUSED).isEmpty())) {
+                open.put(serial, entry.get("name"));
+            }
+        });
+        store.entries().stream()
+                .filter(entry -> !entry.get("until").isEmpty()
+                        && Instant.parse(entry.get("until")).isBefore(now()))
+                .forEach(entry -> open.remove(entry.get("serial")));
+        return open;
+    }
+
+    /** Records that no member trusts an earlier CA any more, which ends all certificates from before the present one. */
+    void confirmByRotation() {
+        String present = store.authorityCertificate().serialText();
+        Set<String> earlier = store.entries().stream()
+                .takeWhile(entry -> !entry.get("serial").equals(present))
+                .map(entry -> entry.get("serial"))
+                .collect(Collectors.toSet());
+        mark(DISTRUSTED, earlier::contains);
     }
 
     private Map<String, IndexEntry> latest() {
@@ -104,10 +136,14 @@ public record StoreRevocations(PkiStore store) {
 
     /** Records that all members refuse {@code serials}. */
     public void confirm(Collection<String> serials) {
+        mark(REFUSED, serials::contains);
+    }
+
+    private void mark(String field, Predicate<String> serials) {
         List<IndexEntry> added = latest().values().stream()
-                .filter(entry -> serials.contains(entry.get("serial")))
-                .filter(entry -> entry.get(REFUSED).isEmpty())
-                .map(entry -> entry.with(REFUSED, now().toString()))
+                .filter(entry ->
+                        serials.test(entry.get("serial")) && entry.get(field).isEmpty())
+                .map(entry -> entry.with(field, now().toString()))
                 .toList();
         if (!added.isEmpty()) {
             store.directoryPath().write(added, _ -> {});
@@ -176,49 +212,6 @@ public record StoreRevocations(PkiStore store) {
     private byte[] signed(CertificateAuthority authority, Collection<RevocationList.Entry> entries, Duration validity) {
         return new RevocationList(List.copyOf(entries), now(), Validity.from(now(), validity.plus(Validity.BACKDATE)))
                 .signed(authority);
-    }
-
-    /** @param serials all that this call revoked: that of the current certificate, then those of earlier ones with its name */
-    public record Revoked(List<String> serials, Path list) {
-        public Revoked {
-            serials = List.copyOf(serials);
-        }
-    }
-
-    /**
-     * Revokes {@code certificate} and writes the revocation list. Earlier certificates of the same name that have not expired
-     * are revoked too, as they would still give access, in particular with a key that a renewal kept.
-     */
-    public Revoked revoke(
-            CertificateAuthority authority,
-            IssuedCertificate certificate,
-            RevocationReason reason,
-            Duration listValidity) {
-        String serial = certificate.certificate().serialText();
-        if (serials().contains(serial)) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    certificate.name() + " with serial " + serial + " is already revoked",
-                    "to write the revocation list again, run: pki crl");
-        }
-        if (!certificate.certificate().isSignedBy(authority.certificate())) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    certificate.name() + " was signed by "
-                            + certificate.certificate().issuer() + ", not by this CA",
-                    "revoke the certificate with the CA that signed it");
-        }
-        Map<String, String> all = new LinkedHashMap<>(Map.of(serial, certificate.name()));
-        unexpired(certificate.name()).forEach(each -> all.put(each, certificate.name()));
-        all.keySet().removeAll(serials());
-        record(all, reason);
-        return new Revoked(List.copyOf(all.keySet()), refresh(authority, listValidity));
-    }
-
-    /** Writes the revocation list again, with a later expiry. */
-    public Path refresh(CertificateAuthority authority, Duration listValidity) {
-        write(authority, List.of(), listValidity);
-        return file();
     }
 
     /** Whether the list is in PEM, as earlier releases wrote it. */

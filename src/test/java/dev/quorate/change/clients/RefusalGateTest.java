@@ -109,6 +109,17 @@ class RefusalGateTest {
         assertThat(warnings).singleElement().asString().contains("has not come back: 10.0.0.7");
     }
 
+    @Test
+    void aClientWithARevokedCertificateDoesNotHaltTheRestartThatDisconnectsIt() throws Exception {
+        RefusalGate gate = afterItsClientHasLeft(node);
+        host.withLog("""
+            {"level":"warn","msg":"rejected connection on client endpoint","remote-addr":"10.0.0.7:4001","error":"transport: certificate serial 0a revoked"}""");
+
+        gate.before(new Restart());
+
+        assertThat(warnings).singleElement().asString().contains("has not come back: 10.0.0.7");
+    }
+
     private RefusalGate afterItsClientHasLeft(Node member) throws InterruptedException {
         host.withService(node.service(), ServiceStatus.State.RUNNING)
                 .answeringBeginning("sh -c", "client 10.0.0.7 4000\n")

@@ -139,7 +139,8 @@ class ClientBundleTest {
         Files.delete(store.directory().resolve(".exported-checksums"));
         rotation.dropFormer();
 
-        assertThat(new BundleUpdate(store, bundle).outdated()).containsExactly(files.authority(), files.certificate());
+        assertThat(new BundleUpdate(store, bundle).outdated())
+                .containsExactly(files.authority(), files.key(), files.certificate());
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The new CA of a rotation with new keys never signs an old key. */
+/** The new CA of a rotation never signs an old key. */
 class NewKeysTest {
 
     @TempDir
@@ -40,9 +40,7 @@ class NewKeysTest {
     }
 
     @Test
-    void aLaterRunReplacesTheKeysWithoutBeingAskedAgain() {
-        rotation.replaceKeys();
-
+    void theKeysAreReplacedWithoutBeingAskedFor() {
         new AuthorityRotation(store, Clock.systemUTC()).adopt(PkiStore.NO_PASSPHRASE);
 
         assertThat(rotation.unsigned()).isEmpty();
@@ -53,7 +51,6 @@ class NewKeysTest {
     @Test
     void aCertificateWhoseKeyIsElsewhereLeavesTheStore() throws IOException {
         Files.delete(store.require("app").keyFile());
-        rotation.replaceKeys();
 
         rotation.adopt(PkiStore.NO_PASSPHRASE);
 
@@ -72,9 +69,13 @@ class NewKeysTest {
     }
 
     @Test
-    void itIsTooLateOnceTheOldKeysAreSigned() {
+    void aRotationInWhichAnEarlierReleaseSignedTheOldKeysContinuesWithThem() {
+        rotation.trustFormerAgain();
+
         rotation.adopt(PkiStore.NO_PASSPHRASE);
 
+        assertThat(store.require("app").certificate().isOf(old.x509().getPublicKey()))
+                .isTrue();
         assertThatThrownBy(rotation::replaceKeys).hasMessageContaining("has already signed them");
     }
 }

@@ -4,30 +4,42 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.TunnelFallback;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
+import dev.quorate.adapter.x509.KeyedCertificate;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.Principal;
+import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts a TLS handshake with a server to see its certificate. No data is sent, and the certificate is not verified. The
- * connection is closed as soon as the certificate has arrived, so that the server's log does not show a refused client.
+ * TLS handshakes that show what a port does. The server's certificate is not verified, and nothing secret is sent. To see that
+ * certificate, the connection is closed as soon as it has arrived, so that the server's log does not show a refused client.
  */
 public final class Handshake {
+
+    private static final String PEER_REQUEST = "GET /version HTTP/1.1\r\nHost: etcd\r\nConnection: close\r\n\r\n";
+    private static final String HTTP2_PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0";
 
     private Handshake() {}
 
@@ -66,6 +78,32 @@ public final class Handshake {
         }
     }
 
+    /**
+     * Whether {@code port} answers a request of {@code client}. A complete handshake shows nothing, because etcd reads its
+     * revocation list only afterwards. The client port is asked as by gRPC, which some releases check separately.
+     *
+     * @param chain the certificates to send after the client's own
+     * @throws SocketTimeoutException if it neither answers nor closes the connection
+     */
+    public static boolean isAnswered(Socket connected, TlsPort port, KeyedCertificate client, List<Certificate> chain)
+            throws SocketTimeoutException {
+        Endpoint endpoint = port.endpoint();
+        SSLContext context = context(new Seen(), new Presenting(client, chain));
+        try (SSLSocket socket = (SSLSocket)
+                context.getSocketFactory().createSocket(connected, endpoint.host(), endpoint.port(), true)) {
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setApplicationProtocols(port.isForPeers() ? new String[0] : new String[] {"h2"});
+            socket.setSSLParameters(parameters);
+            socket.getOutputStream()
+                    .write((port.isForPeers() ? PEER_REQUEST : HTTP2_PREFACE).getBytes(StandardCharsets.ISO_8859_1));
+            return socket.getInputStream().read() >= 0;
+        } catch (SocketTimeoutException e) {
+            throw e;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
     private static @Nullable IOException shake(
             Endpoint endpoint, InetSocketAddress address, int milliseconds, Seen seen) {
         try (Socket plain = seen.connection) {
@@ -81,17 +119,61 @@ public final class Handshake {
         }
     }
 
-    private static SSLContext context(Seen seen) {
+    private static SSLContext context(Seen seen, KeyManager... client) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {seen}, null);
+            context.init(client, new TrustManager[] {seen}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JDK has no TLS", e);
         }
     }
 
-    /** Keeps the certificates that the server sends. Accepts all of them, as the connection is closed after the handshake. */
+    /** Presents one certificate, whichever CAs the server asks for. */
+    private static final class Presenting extends X509ExtendedKeyManager {
+
+        private final KeyedCertificate own;
+        private final List<Certificate> chain;
+
+        Presenting(KeyedCertificate own, List<Certificate> chain) {
+            this.own = own;
+            this.chain = chain;
+        }
+
+        @Override
+        public String chooseClientAlias(String[] types, Principal[] issuers, Socket socket) {
+            return "own";
+        }
+
+        @Override
+        public X509Certificate[] getCertificateChain(String alias) {
+            return Stream.concat(Stream.of(own.certificate()), chain.stream())
+                    .map(Certificate::x509)
+                    .toArray(X509Certificate[]::new);
+        }
+
+        @Override
+        public PrivateKey getPrivateKey(String alias) {
+            return own.keyPair().getPrivate();
+        }
+
+        @Override
+        public String[] getClientAliases(String type, Principal[] issuers) {
+            return new String[] {"own"};
+        }
+
+        @Override
+        public String[] getServerAliases(String type, Principal[] issuers) {
+            throw new IllegalStateException("no server here");
+        }
+
+        @Override
+        public String chooseServerAlias(String type, Principal[] issuers, Socket socket) {
+            throw new IllegalStateException("no server here");
+        }
+    }
+
+    /** Accepts and keeps the certificates that the server sends, and then closes its own connection. */
     private static final class Seen extends X509ExtendedTrustManager {
 
         private final AtomicReference<X509Certificate @Nullable []> chain = new AtomicReference<>();

@@ -13,13 +13,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Creates the cluster's CA and certificates on the operator's machine, if they are missing or do not match. If the CA's key
  * is elsewhere, it creates certificate requests and waits until the signed certificates are imported.
+ *
+ * @param revoked serials that the hosts refuse, although the store may not know it
  */
-public record IssueCertificates(String cluster, PkiStore store, Signer signer, List<CertificateRequest> certificates)
+public record IssueCertificates(
+        String cluster, PkiStore store, Signer signer, List<CertificateRequest> certificates, Set<String> revoked)
         implements Step {
 
     public static final String TITLE = "issue certificates";
@@ -36,6 +40,10 @@ public record IssueCertificates(String cluster, PkiStore store, Signer signer, L
         certificates = List.copyOf(certificates);
     }
 
+    public IssueCertificates(String cluster, PkiStore store, Signer signer, List<CertificateRequest> certificates) {
+        this(cluster, store, signer, certificates, Set.of());
+    }
+
     @Override
     public StepLabel label() {
         return new StepLabel(TITLE, cluster);
@@ -43,7 +51,7 @@ public record IssueCertificates(String cluster, PkiStore store, Signer signer, L
 
     @Override
     public StepState inspect() {
-        List<CertificateRequest> missing = store.missing(certificates);
+        List<CertificateRequest> missing = store.missing(certificates, revoked);
         if (isElsewhere() && !missing.isEmpty()) {
             return requested(missing);
         }
@@ -88,7 +96,7 @@ public record IssueCertificates(String cluster, PkiStore store, Signer signer, L
 
     @Override
     public void apply() {
-        List<CertificateRequest> missing = store.missing(certificates);
+        List<CertificateRequest> missing = store.missing(certificates, revoked);
         if (isElsewhere()) {
             StoreRequests requests = new StoreRequests(store);
             missing.stream().filter(request -> !requests.isOut(request)).forEach(requests::create);

@@ -9,10 +9,12 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterCertificates.Pair;
 import dev.quorate.model.spec.ConfigurationSpec.Ports;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A port of a member that has a certificate from a CA.
@@ -22,6 +24,7 @@ import java.util.Optional;
  */
 public record TlsPort(String cluster, String name, Endpoint endpoint, Pair files) {
 
+    private static final String PEER = "peer";
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     public static List<TlsPort> of(NodeLayout layout) {
@@ -37,7 +40,7 @@ public record TlsPort(String cluster, String name, Endpoint endpoint, Pair files
         }
         if (layout.spec().tls().peers().needsCertificate()) {
             secured.add(new TlsPort(
-                    layout.spec().name(), "peer", endpoint(layout, ports.peer()), certificates.peer(layout.member())));
+                    layout.spec().name(), PEER, endpoint(layout, ports.peer()), certificates.peer(layout.member())));
         }
         return secured;
     }
@@ -49,14 +52,32 @@ public record TlsPort(String cluster, String name, Endpoint endpoint, Pair files
 
     /** @throws OperatorException if the port cannot be reached from this machine, or presents no certificate */
     public Certificate presented(EtcdClientFactory clients) {
+        try (EtcdClient client = connect(clients)) {
+            return Handshake.chain(endpoint, TIMEOUT, client.fallback()).leaf();
+        }
+    }
+
+    public boolean isForPeers() {
+        return name.equals(PEER);
+    }
+
+    /** The addresses that lead to it: through its own host, if it has one, and directly. */
+    public List<InetSocketAddress> routes(EtcdClientFactory clients) {
+        try (EtcdClient client = connect(clients)) {
+            return Stream.concat(
+                            client.fallback().entranceFromHost(endpoint).stream(),
+                            Stream.of(new InetSocketAddress(endpoint.host(), endpoint.port())))
+                    .toList();
+        }
+    }
+
+    private EtcdClient connect(EtcdClientFactory clients) {
         var settings = new EtcdSettings(
                 List.of(endpoint),
                 EtcdSettings.Tls.NONE,
                 Optional.empty(),
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
-        try (EtcdClient client = clients.connect(settings.withCluster(Optional.of(cluster)))) {
-            return Handshake.chain(endpoint, TIMEOUT, client.fallback()).leaf();
-        }
+        return clients.connect(settings.withCluster(Optional.of(cluster)));
     }
 }

@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.change.certificate.RetireCertificates;
+import dev.quorate.change.certificate.Revocation;
 import dev.quorate.change.membership.LeaveStages;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
@@ -23,6 +25,7 @@ import dev.quorate.kernel.plan.PlanSummary.Listed;
 import dev.quorate.kernel.plan.PlanSummary.Topic;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.pki.IssueMode;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.FirewallSpec;
 import dev.quorate.model.spec.MemberSettings.State;
@@ -41,12 +44,13 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
         return "cluster shrink";
     }
 
-    /** The member's own host may be lost. The others are changed only if something on them has its address. */
+    /** The member's own host may be lost. The others are changed only if something on them has its address, or they read a revocation list. */
     @Override
     public List<NodeSpec> hosts(ClusterSpec cluster) {
         boolean named = cluster.firewall().kind() != FirewallSpec.Kind.NONE
                 || cluster.profile().isPresent()
-                || sharesNames(cluster);
+                || sharesNames(cluster)
+                || ClusterAuthority.of(cluster).stream().anyMatch(Revocation::isEnabled);
         return cluster.members().stream()
                 .filter(other -> named && !other.equals(member))
                 .toList();
@@ -70,7 +74,8 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
     @Override
     public List<Stage> plan(OperationContext cluster) {
         List<NodeLayout> others = cluster.currentBut(member.name());
-        LeaveStages leaving = new LeaveStages(cluster, cluster.layout(member, State.NEW), others, snapshots);
+        NodeLayout layout = cluster.layout(member, State.NEW);
+        LeaveStages leaving = new LeaveStages(cluster, layout, others, snapshots);
         UnaryOperator<ClusterText> without = text -> text.withoutMember(member.name());
         OperationContext smaller = cluster.with(without);
         OperationContext staying = smaller.only(smaller.current());
@@ -91,6 +96,7 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
                                 List.of(stages.recordInstallations()))
                         : List.of(),
                 List.of(
+                        RetireCertificates.of(staying, layout, options.passphrases()),
                         ObsoleteRules.afterLeaving(member, staying),
                         stages.writeProfiles(),
                         cluster.updateFile(without)));

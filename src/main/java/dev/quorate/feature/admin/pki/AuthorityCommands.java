@@ -6,9 +6,7 @@ import dev.quorate.adapter.x509.CertificateAuthority;
 import dev.quorate.adapter.x509.KeyType;
 import dev.quorate.adapter.x509.Passphrase;
 import dev.quorate.adapter.x509.PemFiles;
-import dev.quorate.adapter.x509.RevocationReason;
 import dev.quorate.adapter.x509.Subject;
-import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
@@ -16,7 +14,6 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.model.pki.PkiStore;
-import dev.quorate.model.pki.StoreRevocations;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.Passphrases;
 import java.nio.file.Files;
@@ -28,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Commands on the certificate authority: {@code pki init}, {@code unlock}, {@code lock}, {@code revoke} and {@code crl}. */
+/** Commands on the certificate authority: {@code pki init}, {@code unlock} and {@code lock}. */
 record AuthorityCommands(Stores stores, Passphrases passphrases) implements CommandGroup {
 
     static final Flag<Optional<Subject>> SUBJECT = Flag.optional(
@@ -51,26 +48,10 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
     static final Flag<String> CERTIFICATE_FILE =
             Flag.value("certificate-file", ValueTypes.TEXT, "ca.crt", "name of the certificate file");
     static final Flag<String> KEY_FILE = Flag.value("key-file", ValueTypes.TEXT, "ca.key", "name of the key file");
-    private static final String REVOKE = """
-                    etcd reads the revocation list for every new connection, so copy the new list to each member. The client port
-                    reads client-crl-file, and the peer port peer-crl-file. A YAML configuration file cannot have these options.
-                    Clients that are already connected stay connected.
-                    Earlier certificates with the same name are also revoked if they have not expired.
-                    """;
-
     private static final Flag<Boolean> REPLACE =
             Flag.bool("replace", "replaces the existing CA; the old CA is moved aside");
     private static final Flag<Duration> FOR = Flag.value(
             "for", ValueTypes.DURATION, Duration.ofMinutes(15), "how long this console keeps the key unlocked");
-    private static final Argument<String> CERTIFICATE =
-            Argument.required("name", PkiValues.CERTIFICATE, "name of the certificate in the PKI");
-    private static final Flag<RevocationReason> REASON = Flag.value(
-            "reason",
-            ValueTypes.choice(RevocationReason.class),
-            RevocationReason.UNSPECIFIED,
-            "reason for the revocation");
-    private static final Flag<Duration> LIST_DAYS =
-            Flag.value("list-days", PkiValues.PERIOD, Duration.ofDays(365), "validity period of the revocation list");
 
     private static final String INIT_DETAILS = """
         The CA key is stored in the PKI directory, and only you can read it. Use --encrypt to protect it with a passphrase.
@@ -81,7 +62,7 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
 
     @Override
     public List<CommandSpec> commands() {
-        return List.of(init(), unlock(), lock(), revoke(), revocationList());
+        return List.of(init(), unlock(), lock());
     }
 
     private CommandSpec init() {
@@ -164,51 +145,5 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
         if (isProtected(invocation, store)) {
             invocation.note(was ? "the CA key is locked" : "the CA key was not unlocked");
         }
-    }
-
-    private CommandSpec revoke() {
-        return CommandSpec.named("pki revoke", "Revokes a certificate and writes the revocation list")
-                .example("pki revoke root")
-                .group(CertificateCommands.GROUP)
-                .details(REVOKE)
-                .effect(Effect.DISRUPTS)
-                .arguments(CERTIFICATE)
-                .flags(PkiFlags.DIRECTORY, REASON, LIST_DAYS)
-                .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
-                .runs(this::revoke);
-    }
-
-    private void revoke(Invocation invocation) {
-        PkiStore store = stores.withAuthority(invocation);
-        var certificate = store.require(invocation.get(CERTIFICATE));
-        if (invocation.dryRun()) {
-            invocation.note("would revoke " + certificate.name() + ", " + certificate.certificate());
-            return;
-        }
-        CertificateAuthority authority = passphrases.authority(invocation, store);
-        StoreRevocations.Revoked revoked = new StoreRevocations(store)
-                .revoke(authority, certificate, invocation.get(REASON), invocation.get(LIST_DAYS));
-        RevocationAdvice.of(store, stores.validSpec(invocation)).forEach(invocation::note);
-        invocation.print(AuthorityViews.revoked(certificate, revoked));
-    }
-
-    private CommandSpec revocationList() {
-        return CommandSpec.named("pki crl", "Writes the revocation list again with a later expiry date")
-                .example("pki crl")
-                .group(CertificateCommands.GROUP)
-                .effect(Effect.WRITES)
-                .flags(PkiFlags.DIRECTORY, LIST_DAYS)
-                .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
-                .runs(this::revocationList);
-    }
-
-    private void revocationList(Invocation invocation) {
-        PkiStore store = stores.withAuthority(invocation);
-        StoreRevocations revocations = new StoreRevocations(store);
-        if (!invocation.dryRun()) {
-            revocations.refresh(passphrases.authority(invocation, store), invocation.get(LIST_DAYS));
-            RevocationAdvice.of(store, stores.validSpec(invocation)).forEach(invocation::note);
-        }
-        invocation.print(AuthorityViews.list(store, revocations.serials()));
     }
 }

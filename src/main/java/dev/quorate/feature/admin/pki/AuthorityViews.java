@@ -1,11 +1,11 @@
 package dev.quorate.feature.admin.pki;
 
 import dev.quorate.adapter.x509.Certificate;
-import dev.quorate.adapter.x509.IssuedCertificate;
 import dev.quorate.feature.admin.pki.PropertiesView.Property;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRevocations;
 import java.util.Collection;
+import java.util.List;
 
 /** The output of commands on the authority. */
 final class AuthorityViews {
@@ -23,13 +23,12 @@ final class AuthorityViews {
                 new Property("fingerprint", certificate.fingerprint()));
     }
 
-    static PropertiesView revoked(IssuedCertificate certificate, StoreRevocations.Revoked revoked) {
+    static PropertiesView revoked(String name, List<String> serials, PkiStore store) {
         return PropertiesView.of(
-                new Property("revoked", certificate.name()),
-                new Property("serial", certificate.certificate().serialText()),
-                new Property(
-                        "earlier serials", revoked.serials().stream().skip(1).toList()),
-                new Property("list", revoked.list().toString()));
+                new Property("revoked", name),
+                new Property("serial", serials.getFirst()),
+                new Property("earlier serials", serials.stream().skip(1).toList()),
+                new Property("list", new StoreRevocations(store).file().toString()));
     }
 
     static PropertiesView list(PkiStore store, Collection<String> serials) {

@@ -67,12 +67,14 @@ record CertificateCommands(
     record HostAccess(
             Supplier<KubeadmPki> kubeadm,
             Pending.Work<CertificatesOnHosts> certificates,
-            Supplier<MountedCertificates> mounted) {}
+            Supplier<MountedCertificates> mounted,
+            RevocationCommands.Runner revocations) {}
 
     @Override
     public List<CommandSpec> commands() {
         Stream<CommandGroup> parts = Stream.of(
                 new AuthorityCommands(stores, passphrases),
+                new RevocationCommands(stores, passphrases, hosts.revocations()),
                 new IssueCommands(stores, passphrases, installer, hosts.kubeadm()),
                 new PkiExchangeCommands(stores, passphrases));
         Stream<CommandSpec> own = Stream.of(list(), expiring(), show(), verify(), lint());
@@ -102,6 +104,7 @@ record CertificateCommands(
                             .map(PendingInstallations::outdated)
                             .orElse(Set.of())));
             notePending(invocation);
+            stored(invocation).pendingRemark().ifPresent(invocation::note);
         }
     }
 
@@ -176,7 +179,11 @@ record CertificateCommands(
 
     private void show(Invocation invocation) {
         GivenCertificateFile file = GivenCertificateFile.named(invocation.get(SHOWN), () -> stores.of(invocation));
-        invocation.print(CertificateDetails.of(file, stores.clock().instant()));
+        Certificate certificate = file.chain().getFirst();
+        String state = file.revoked()
+                ? stored(invocation).state(certificate)
+                : StoredCertificates.stateAt(certificate, stores.clock().instant());
+        invocation.print(CertificateDetails.of(file, state, stores.clock().instant()));
     }
 
     private CommandSpec verify() {
@@ -228,6 +235,9 @@ record CertificateCommands(
     }
 
     private StoredCertificates stored(Values values) {
-        return new StoredCertificates(stores.existing(values), stores.clock().instant());
+        return new StoredCertificates(
+                stores.existing(values),
+                stores.runningSpec(values),
+                stores.clock().instant());
     }
 }

@@ -13,7 +13,7 @@ final class CertificateDetails {
 
     private CertificateDetails() {}
 
-    static PropertiesView of(GivenCertificateFile file, Instant now) {
+    static PropertiesView of(GivenCertificateFile file, String state, Instant now) {
         Certificate certificate = file.chain().getFirst();
         return PropertiesView.of(
                 new Property("file", file.file().toString()),
@@ -22,7 +22,7 @@ final class CertificateDetails {
                 new Property("serial", certificate.serialText()),
                 new Property("valid from", certificate.validity().notBefore().toString()),
                 new Property("valid until", certificate.validity().notAfter().toString()),
-                new Property("state", state(file, certificate, now)),
+                new Property("state", state(state, certificate, now)),
                 new Property("key", certificate.keyText()),
                 new Property("signature", certificate.signatureAlgorithm()),
                 new Property("ca", authority(certificate)),
@@ -54,8 +54,7 @@ final class CertificateDetails {
                 new Property("clients must trust", trusted(file)));
     }
 
-    private static String state(GivenCertificateFile file, Certificate certificate, Instant now) {
-        String state = file.revoked() ? "revoked" : StoredCertificates.stateAt(certificate, now);
+    private static String state(String state, Certificate certificate, Instant now) {
         long days = certificate.validity().daysLeft(now);
         return state + ", " + (days < 0 ? -days + " days ago" : days + " days left");
     }

@@ -122,10 +122,10 @@ final class Lint {
         }
     }
 
-    private static LintView.Cell cell(Optional<Presented> certificate, String host, Need need) {
+    private static LintView.Coverage cell(Optional<Presented> certificate, String host, Need need) {
         boolean covered =
                 certificate.filter(each -> each.certificate().covers(host)).isPresent();
-        return new LintView.Cell(certificate.map(Presented::name), need, covered);
+        return new LintView.Coverage(certificate.map(Presented::name), need, covered);
     }
 
     /** A certificate and a host that it is not valid for. */
@@ -134,7 +134,7 @@ final class Lint {
     private Set<Gap> missing(LintTarget target, Need need) {
         Set<Gap> gaps = new TreeSet<>(Comparator.comparing(Gap::certificate).thenComparing(Gap::host));
         for (LintView.Row row : rows) {
-            for (LintView.Cell cell : List.of(row.server(), row.peer())) {
+            for (LintView.Coverage cell : List.of(row.server(), row.peer())) {
                 boolean lacks = cell.need() == need
                         && !cell.covered()
                         && cell.certificate().isPresent();

@@ -4,6 +4,7 @@ import dev.quorate.feature.admin.pki.LintTarget.Need;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.FindingsView;
 import dev.quorate.kernel.output.Caption;
+import dev.quorate.kernel.output.Cell;
 import dev.quorate.kernel.output.Foldable;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Report;
@@ -26,16 +27,16 @@ record LintView(List<Row> rows, FindingsView findings) implements ReportView, Fo
             .texts("from", " ", Row::from)
             .optionalField("clients", row -> Optional.of(tree(row.server())))
             .cell("for clients", row -> row.server().name())
-            .cell("covered", row -> row.server().answer())
+            .valueCell("covered", row -> row.server().value())
             .optionalField("peers", row -> Optional.of(tree(row.peer())))
             .cell("for peers", row -> row.peer().name())
-            .cell("covered", row -> row.peer().answer());
+            .valueCell("covered", row -> row.peer().value());
 
     /**
      * @param host name or address by which the member is reached
      * @param from the sources that name the host
      */
-    record Row(String member, String host, List<String> from, Cell server, Cell peer) {
+    record Row(String member, String host, List<String> from, Coverage server, Coverage peer) {
         Row {
             from = List.copyOf(from);
         }
@@ -45,7 +46,7 @@ record LintView(List<Row> rows, FindingsView findings) implements ReportView, Fo
      * @param certificate name of the certificate that connections to this host are shown
      * @param need whether anyone connects to this host
      */
-    record Cell(Optional<String> certificate, Need need, boolean covered) {
+    record Coverage(Optional<String> certificate, Need need, boolean covered) {
 
         private String name() {
             return certificate.orElse("none");
@@ -61,6 +62,10 @@ record LintView(List<Row> rows, FindingsView findings) implements ReportView, Fo
                 case NO -> "-";
             };
         }
+
+        Cell value() {
+            return Cell.of(covered).shownAs(answer());
+        }
     }
 
     LintView {
@@ -75,7 +80,7 @@ record LintView(List<Row> rows, FindingsView findings) implements ReportView, Fo
                 .build();
     }
 
-    private static Tree tree(Cell cell) {
+    private static Tree tree(Coverage cell) {
         return Tree.fields()
                 .put("certificate", cell.name())
                 .put("needed", cell.need() == Need.YES)

@@ -1,7 +1,9 @@
 package dev.quorate.feature.admin.pki;
 
 import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.change.certificate.Revocation;
 import dev.quorate.change.journal.ChangeOrder;
+import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
@@ -10,6 +12,7 @@ import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterCertificates;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +33,8 @@ public record PkiFeature(SharedServices shared) implements Feature {
                         new CertificateCommands.HostAccess(
                                 () -> new KubeadmPki(shared),
                                 () -> CertificatesOnHosts.of(shared),
-                                () -> new MountedCertificates(shared))),
+                                () -> new MountedCertificates(shared),
+                                this::revoke)),
                 new RotationCommands(shared));
     }
 
@@ -41,6 +45,15 @@ public record PkiFeature(SharedServices shared) implements Feature {
         InstallCertificates install = new InstallCertificates(RestartRules.DEFAULT, renewal, passphrases);
         new IssueForAdopted(install.name(), shared, passphrases).runIfNeeded(invocation, choice.current());
         shared.operations().run(invocation, choice.current(), install);
+    }
+
+    private void revoke(Invocation invocation, RevokeCertificates operation) throws Exception {
+        KnownCluster cluster = shared.clusterChoice().current();
+        OperationContext offline = shared.operations().access().offline(cluster);
+        for (ClusterAuthority authority : operation.authorities()) {
+            new Revocation(offline, authority, operation.request()).requirePossible();
+        }
+        shared.operations().run(invocation, cluster, operation);
     }
 
     @Override

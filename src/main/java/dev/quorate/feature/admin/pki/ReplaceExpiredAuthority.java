@@ -25,7 +25,7 @@ import java.util.Set;
  *
  * @param clock decides whether it has expired
  */
-record ReplaceExpiredAuthority(Clock clock, PassphraseSource passphrases, boolean newKeys) implements ClusterOperation {
+record ReplaceExpiredAuthority(Clock clock, PassphraseSource passphrases) implements ClusterOperation {
 
     @Override
     public String name() {
@@ -41,9 +41,6 @@ record ReplaceExpiredAuthority(Clock clock, PassphraseSource passphrases, boolea
     private void renew(AuthorityRotation rotation, ClusterSpec spec) {
         if (rotation.isFinished()) {
             return;
-        }
-        if (newKeys) {
-            rotation.replaceKeys();
         }
         rotation.prepare(spec.certificates().authority().request());
         rotation.adopt(passphrases);
@@ -61,7 +58,8 @@ record ReplaceExpiredAuthority(Clock clock, PassphraseSource passphrases, boolea
         StoreStep issue = new StoreStep(
                 "issue certificates",
                 name,
-                "create a new CA and reissue all certificates with %s keys".formatted(newKeys ? "new" : "the same"),
+                "create a new CA and reissue all certificates with %s keys"
+                        .formatted(rotation.hasSignedOldKeys() ? "the same" : "new"),
                 rotation::isFinished,
                 () -> renew(rotation, cluster.spec()));
         return List.of(

@@ -30,8 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** One phase of replacing a cluster's certificate authority. Clients must be updated before the next phase. */
-record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphrases, boolean newKeys)
-        implements ClusterOperation {
+record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphrases) implements ClusterOperation {
 
     /** The phases in order, each with its consequence for members and clients. */
     enum Phase {
@@ -68,7 +67,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                             + rotation.trusted());
                 case ISSUE ->
                     Optional.of(
-                            "before the next step, clients on other machines need certificates from the new CA; export"
+                            "before the next step, clients on other machines need their new certificates and keys; export"
                                     + " them with: pki export");
                 case DROP_OLD -> Optional.empty();
             };
@@ -85,15 +84,12 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
         return "step %d of 3 is already done".formatted(phase.number());
     }
 
-    @Override
-    public String inputs() {
-        return newKeys ? "new keys" : "";
-    }
-
+    /** Once the operator has agreed to lose a key's passphrase, a later run does not ask again. */
     @Override
     public void begin(KnownCluster cluster) {
-        if (newKeys) {
-            new AuthorityRotation(cluster.pki(Clock.systemUTC()), Clock.systemUTC()).replaceKeys();
+        var rotation = new AuthorityRotation(cluster.pki(Clock.systemUTC()), Clock.systemUTC());
+        if (!rotation.hasSignedOldKeys()) {
+            rotation.replaceKeys();
         }
     }
 
@@ -133,7 +129,8 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
         Step issue = new StoreStep(
                 "issue certificates",
                 cluster.spec().name(),
-                "reissue all certificates with %s keys, signed by the new CA".formatted(newKeys ? "new" : "the same"),
+                "reissue all certificates with %s keys, signed by the new CA"
+                        .formatted(rotation.hasSignedOldKeys() ? "the same" : "new"),
                 () -> rotation.isAdopted() && rotation.unsigned().isEmpty(),
                 () -> rotation.adopt(passphrases));
         return Stage.sequence(
@@ -149,7 +146,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
     private Set<Path> unsigned(AuthorityRotation rotation) {
         Set<Path> files = new LinkedHashSet<>();
         rotation.unsigned().stream().map(IssuedCertificate::certificateFile).forEach(files::add);
-        if (newKeys) {
+        if (!rotation.hasSignedOldKeys()) {
             rotation.unsigned().stream().map(IssuedCertificate::keyFile).forEach(files::add);
         }
         return files;

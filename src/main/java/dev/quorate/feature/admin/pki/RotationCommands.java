@@ -33,11 +33,11 @@ record RotationCommands(SharedServices shared) implements CommandGroup {
     private static final String DETAILS = """
         The rotation has three steps. Each step is a separate plan that you confirm. Updated clients keep working throughout.
           1. Members trust the new CA in addition to the old CA. They are restarted one at a time.
-          2. All certificates are signed again by the new CA and installed on the hosts. Revoked certificates are not.
+          2. Members and clients get new keys, and certificates from the new CA. Revoked certificates are not reissued.
           3. Members stop trusting the old CA. They are restarted one at a time.
-        Members and clients keep their keys, so a key that has leaked still works afterwards. Use --new-keys to replace them. You need that flag only in the first run.
+        A certificate whose key is not on this machine is not reissued either; its owner must send a new request.
 
-        Before step 2, clients on other machines must trust both CAs. Before step 3, they need certificates from the new CA. Each step updates the bundles that 'pki export' wrote on this machine. Use --until-step to stop after a step, copy the bundles to the clients, and then run the command again.
+        Before step 2, clients on other machines must trust both CAs. Before step 3, they need their new certificates and keys. Each step updates the bundles that 'pki export' wrote on this machine. Use --until-step to stop after a step, copy the bundles to the clients, and then run the command again.
         If the cluster contains Kubernetes keys, or if you exported files for kubeadm, the rotation stops after step 1. If API servers are running, it also stops after step 2. Copy the new files to the API servers, restart them, and run the command again.
 
         If a restarted member refuses a client that was served before, the rotation stops before the next member. To undo an incomplete step 3, use --until-step 2. If the command is interrupted, run it again. If the CA has already expired, all steps are done at once.
@@ -52,7 +52,7 @@ record RotationCommands(SharedServices shared) implements CommandGroup {
             "stops after step 1, 2 or 3");
 
     private static final Flag<Boolean> NEW_KEYS =
-            Flag.bool("new-keys", "also replaces the keys of members and clients, so that no old key works afterwards");
+            Flag.bool("new-keys", "replaces the keys even if they have a passphrase; the new keys have none");
 
     @Override
     public List<CommandSpec> commands() {
@@ -92,7 +92,7 @@ record RotationCommands(SharedServices shared) implements CommandGroup {
         requirePossible(rotation, order);
         new IssueForAdopted(order.title(), shared, shared.passphrases().once(invocation))
                 .runIfNeeded(invocation, cluster);
-        new RotationRun(shared, invocation, cluster, order).run(rotation, newKeys || rotation.replacesKeys());
+        new RotationRun(shared, invocation, cluster, order).run(rotation, newKeys);
     }
 
     private static int step(String word) throws BadValueException {

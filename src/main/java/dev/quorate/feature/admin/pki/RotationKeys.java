@@ -16,16 +16,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * What a rotation does with the keys of members and clients.
- *
- * @param replaced whether they are replaced, because this command or the one that began the rotation has asked for it
- */
-record RotationKeys(ClusterSpec spec, PkiStore store, AuthorityRotation rotation, boolean replaced) {
+/** What a rotation does with the keys of members and clients. */
+record RotationKeys(ClusterSpec spec, PkiStore store, AuthorityRotation rotation) {
 
-    /** @throws OperatorException if the rotation would end with old keys, or without a certificate of the cluster file */
-    void require() {
-        if (replaced) {
+    /**
+     * @param asked whether the operator has asked for new keys in so many words
+     * @throws OperatorException if the rotation would end without a certificate of the cluster file, or without a passphrase
+     */
+    void require(boolean asked) {
+        if (asked) {
             rotation.requireKeysReplaceable();
         }
         if (rotation.isAdopted()) {
@@ -42,23 +41,28 @@ record RotationKeys(ClusterSpec spec, PkiStore store, AuthorityRotation rotation
                         "give it a new key first: pki renew %s --new-key".formatted(request.name()));
             }
         }
+        if (!asked && !rotation.replacesKeys() && names(this::isEncrypted).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the rotation replaces all keys, and these would lose their passphrase: "
+                            + names(this::isEncrypted).orElseThrow(),
+                    "to accept that, run 'pki rotate-ca %s --new-keys'".formatted(spec.name()));
+        }
     }
 
     List<String> notes() {
+        boolean replaced = !rotation.hasSignedOldKeys();
         List<String> notes = new ArrayList<>(
                 List.of(
                         replaced
                                 ? "this rotation replaces the keys of members and clients, so each client needs its new certificate and its new key"
-                                : "this rotation keeps the keys of members and clients, so anyone who has one of them keeps access; a rotation with --new-keys replaces them"));
+                                : "this rotation keeps the keys of members and clients, so anyone who has one of them keeps access; to replace them, run another rotation afterwards"));
         names(this::isRevoked).ifPresent(names -> notes.add("not reissued, because revoked: " + names));
         names(this::isLeftOut)
                 .ifPresent(names -> notes.add(
                         "not reissued, because the key is not on this machine: %s. After step 2, sign a request with a new key: pki issue --from FILE"
                                 .formatted(names)));
-        names(each -> replaced
-                        && !isRevoked(each)
-                        && Files.exists(each.keyFile())
-                        && PemFiles.isEncryptedKey(each.keyFile()))
+        names(each -> replaced && isEncrypted(each))
                 .ifPresent(names -> notes.add("warning: the new key will have no passphrase: " + names));
         if (replaced && spec.certificates().peerAuthority().isPresent()) {
             notes.add(
@@ -73,8 +77,12 @@ record RotationKeys(ClusterSpec spec, PkiStore store, AuthorityRotation rotation
                 .contains(issued.certificate().serialText());
     }
 
+    private boolean isEncrypted(IssuedCertificate issued) {
+        return !isRevoked(issued) && Files.exists(issued.keyFile()) && PemFiles.isEncryptedKey(issued.keyFile());
+    }
+
     private boolean isLeftOut(IssuedCertificate issued) {
-        return replaced && !rotation.isAdopted() && !isRevoked(issued) && !Files.exists(issued.keyFile());
+        return !rotation.isAdopted() && !isRevoked(issued) && !Files.exists(issued.keyFile());
     }
 
     private Optional<String> names(Predicate<IssuedCertificate> chosen) {

@@ -18,14 +18,15 @@ record RotationRun(SharedServices shared, Invocation invocation, KnownCluster cl
     private static final String STOPS =
             "if Kubernetes uses the cluster, the rotation stops here until the API servers are restarted";
 
-    void run(AuthorityRotation rotation, boolean newKeys) throws Exception {
-        var keys = new RotationKeys(cluster.spec(), cluster.pki(shared.clock()), rotation, newKeys);
-        keys.require();
+    /** @param asked whether the operator has asked for new keys, although that is the default */
+    void run(AuthorityRotation rotation, boolean asked) throws Exception {
+        var keys = new RotationKeys(cluster.spec(), cluster.pki(shared.clock()), rotation);
+        keys.require(asked);
         keys.notes().forEach(invocation::note);
         RollingChange change = new RollingChange(shared.operations(), order);
         PassphraseSource passphrases = shared.passphrases().once(invocation);
         if (rotation.hasExpired()) {
-            change.run(invocation, cluster, new ReplaceExpiredAuthority(shared.clock(), passphrases, newKeys), true);
+            change.run(invocation, cluster, new ReplaceExpiredAuthority(shared.clock(), passphrases), true);
             return;
         }
         int last = Character.digit(order.arguments().getFirst().charAt(0), 10);
@@ -38,7 +39,7 @@ record RotationRun(SharedServices shared, Invocation invocation, KnownCluster cl
                 rotation.isOpen(),
                 Phase.left(rotation).stream()
                         .filter(phase -> phase.number() <= last)
-                        .map(phase -> new RotateAuthority(phase, order.rules(invocation), passphrases, newKeys))
+                        .map(phase -> new RotateAuthority(phase, order.rules(invocation), passphrases))
                         .toList());
     }
 

@@ -80,7 +80,7 @@ final class StoreChecks {
         if (new StoreRevocations(store).isPem()) {
             findings.warning(
                     StoreRevocations.LIST + " is in PEM format, so etcd 3.6 and later would refuse every client",
-                    "write the list again with 'pki crl', and copy it to the members that use it");
+                    "write the list again with 'pki crl'");
         }
         permissions(store.directory(), "rwx------", "chmod 0700 ", findings);
         if (Files.exists(store.authorityKeyFile())) {

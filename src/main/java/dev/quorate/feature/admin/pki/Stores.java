@@ -153,16 +153,9 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
     /** The cluster file in {@code --file}, else that of the current cluster, if there is one. */
     Optional<ClusterSpec> clusterSpec(Values values) {
         return values.get(PkiFlags.CLUSTER_FILE)
-                .map(ClusterFile::load)
-                .or(() -> keptFile(values).map(Stores::load));
-    }
-
-    /** The file of the current cluster, if it has one without errors. */
-    Optional<ClusterSpec> validSpec(Values values) {
-        return keptFile(values)
-                .map(Stores::read)
-                .filter(file -> file.faults().isEmpty())
-                .map(ClusterDocument::spec);
+                .map(ClusterFile::read)
+                .or(() -> keptFile(values).map(Stores::read))
+                .map(file -> KnownCluster.of(file, stateDirectory).toCreate().spec());
     }
 
     /** The current cluster, if it has members, and a file without errors. */
@@ -172,6 +165,25 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
                 .filter(file -> file.faults().isEmpty())
                 .map(file -> KnownCluster.of(file, stateDirectory))
                 .filter(cluster -> !cluster.isNew());
+    }
+
+    /** What the members of the current cluster run with; empty if it has none. */
+    Optional<ClusterSpec> runningSpec(Values values) {
+        return builtCluster(values).map(cluster -> cluster.withoutDraft().spec());
+    }
+
+    /** Like {@link #runningSpec}, but refuses a cluster that may be running and whose hosts are not known. */
+    Optional<ClusterSpec> specToChange(Values values) {
+        if (keptFile(values).map(Stores::load).isEmpty()
+                && kept(values).isPresent()
+                && !sessions.current().etcd().endpoints().isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "Quorate does not know the hosts of this cluster, so it cannot install a revocation list",
+                    "run 'cluster adopt' first; to write only the list, add --directory "
+                            + at(values).directory());
+        }
+        return runningSpec(values);
     }
 
     /** The names of the certificates that the members of the current cluster need, and that are not on this machine. */

@@ -163,7 +163,7 @@ class CertificateInstallationIT {
     void anExpiredAuthorityIsReplacedThoughNoMemberAnswers() throws Exception {
         expire();
 
-        run(new ReplaceExpiredAuthority(CLOCK, PkiStore.NO_PASSPHRASE, false));
+        run(new ReplaceExpiredAuthority(CLOCK, PkiStore.NO_PASSPHRASE));
 
         assertThat(cluster.state().votes().healthy()).isEqualTo(3);
         assertThat(cluster.up().changes()).isZero();
@@ -208,7 +208,7 @@ class CertificateInstallationIT {
     }
 
     private static ClusterOperation rotate(Phase phase) {
-        return new RotateAuthority(phase, RestartRules.DEFAULT, PkiStore.NO_PASSPHRASE, false);
+        return new RotateAuthority(phase, RestartRules.DEFAULT, PkiStore.NO_PASSPHRASE);
     }
 
     private static void run(ClusterOperation operation) {

@@ -10,8 +10,6 @@ import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerPortAdviceTest {
 
@@ -21,21 +19,6 @@ class PeerPortAdviceTest {
     private Path home;
 
     private PkiConsole console;
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        ''                                                         | client     | add client-crl-file and peer-crl-file with
-        client-crl-file: /l                                        | client     | still accept revoked certificates on the peer port
-        client-crl-file: /l, peer-crl-file: /l                     | client     | each member's client-crl-file and peer-crl-file
-        peer-cert-allowed-hostname: localhost                      | client     | add client-crl-file with
-        peer-cert-allowed-hostname: localhost, client-crl-file: /l | etcd1-peer | add peer-crl-file with
-        client-crl-file: /l, peer-crl-file: /l                     | etcd1-peer | pki renew etcd1-peer --new-key --install
-        """)
-    void aRevocationCoversEachPortThatAcceptsTheCertificate(String options, String name, String advice) {
-        build(options);
-
-        assertThat(console.run("pki", "revoke", name).notes()).anyMatch(note -> note.contains(advice));
-    }
 
     @Test
     void noClientGetsTheNameOfTheMembers() {

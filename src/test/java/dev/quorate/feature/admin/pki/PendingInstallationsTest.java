@@ -46,9 +46,7 @@ class PendingInstallationsTest {
         "pki renew --ca, pki renew --install",
         "pki issue etcd1-server --profile server --san etcd.example, pki renew --install",
         "pki import PKI/etcd1-peer.crt PKI/etcd1-peer.key --name etcd1-server, pki renew --install",
-        "pki init --replace, only on this machine",
-        "pki revoke client, to every host",
-        "pki crl, no certificate has been revoked"
+        "pki init --replace, only on this machine"
     })
     void aChangeOnThisMachineEndsWithWhatTheHostsNeed(String command, String advice) {
         assertThat(run(command).notes()).last().asString().contains(advice);
@@ -85,6 +83,17 @@ class PendingInstallationsTest {
         install("etcd1:/new/server.crt");
 
         assertThat(run("pki list").notes()).isEmpty();
+    }
+
+    @Test
+    void aRevocationThatTheMembersWereNotSeenToEnforceIsPending() {
+        run("pki revoke client --directory PKI");
+
+        FakeInvocation list = run("pki list");
+
+        assertThat(list.written()).contains("revocation pending").doesNotContain("revoked");
+        assertThat(list.notes()).last().asString().contains("may still accept", "--option client-crl-file=", "pki crl");
+        assertThat(run("pki show client").written()).contains("revocation pending");
     }
 
     private void install(String where) {

@@ -59,6 +59,9 @@ final class PkiConsole {
                         () -> CertificatesOnHosts.NONE,
                         () -> {
                             throw new AssertionError("no StatefulSet in this test");
+                        },
+                        (_, operation) -> {
+                            throw OperatorException.of(ExitCode.BAD_CONNECTION, "no hosts for " + operation.name());
                         }));
     }
 

@@ -28,7 +28,7 @@ class ReplaceExpiredAuthorityTest {
     @Test
     void isContinuedUntilHostsHaveTheNewCertificates() {
         KnownCluster cluster = expired();
-        ReplaceExpiredAuthority replacement = new ReplaceExpiredAuthority(CLOCK, PkiStore.NO_PASSPHRASE, false);
+        ReplaceExpiredAuthority replacement = new ReplaceExpiredAuthority(CLOCK, PkiStore.NO_PASSPHRASE);
 
         replacement.begin(cluster);
 
