@@ -3,6 +3,8 @@ package dev.quorate.session.audit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * Something that the audit log records.
@@ -14,6 +16,9 @@ import java.util.Locale;
  * @param names may stay in the notes; not stored
  */
 public record AuditEvent(Kind kind, String plan, String host, String text, List<String> notes, List<String> names) {
+
+    /** A result says where data was moved or saved. */
+    private static final Pattern PATH = Pattern.compile("(?<= )/[\\w.-]+/[\\w./-]+");
 
     /** The kinds of event. */
     public enum Kind {
@@ -56,6 +61,7 @@ public record AuditEvent(Kind kind, String plan, String host, String text, List<
     public AuditEvent harmless(String shown, String cluster) {
         List<String> known = new ArrayList<>(names);
         known.addAll(List.of(cluster, host, shown));
+        notes.stream().filter(note -> !AuditNote.ERROR.labels(note)).forEach(note -> known.addAll(paths(note)));
         HarmlessText words = HarmlessText.knowing(known);
         return new AuditEvent(
                 kind,
@@ -65,6 +71,10 @@ public record AuditEvent(Kind kind, String plan, String host, String text, List<
                 notes.stream()
                         .map(note -> AuditNote.isCode(note) ? note : words.of(note))
                         .toList());
+    }
+
+    static List<String> paths(String text) {
+        return PATH.matcher(text).results().map(MatchResult::group).toList();
     }
 
     /** An event outside a plan. */

@@ -53,8 +53,7 @@ public record AuditFile(Path path) {
         AuditEvent event = entry.event();
         String text = switch (event.kind()) {
             case READ, START, CHANGE -> parser.harmless(event.text());
-            case HOST ->
-                HarmlessText.knowing(List.of(entry.cluster(), event.host())).of(event.text());
+            case HOST -> HarmlessText.knowing(AuditEvent.paths(event.text())).of(event.text());
             case ASSESSMENT, PLAN, STEP, DONE -> HarmlessText.OF_NAMES.of(event.text());
         };
         return entry.with(event.harmless(text, entry.cluster()));

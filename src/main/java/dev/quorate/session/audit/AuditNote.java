@@ -51,7 +51,7 @@ public enum AuditNote {
         return Stream.of(STEPS, CAUSE, STATE).anyMatch(kind -> kind.labels(note));
     }
 
-    private boolean labels(String note) {
+    boolean labels(String note) {
         return note.startsWith(label);
     }
 

@@ -2,6 +2,8 @@ package dev.quorate.session.audit;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.time.DurationText;
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
@@ -29,7 +31,9 @@ public record AuditView(List<AuditEntry> entries) implements TableView {
     public Table forPerson(Table table) {
         return new Table(
                         table.columns(),
-                        entries.stream().map(entry -> row(entry, result(entry))).toList(),
+                        entries.stream()
+                                .map(entry -> row(entry, Cell.of(result(entry))))
+                                .toList(),
                         table.alignment(),
                         table.caption(),
                         table.expendable())
@@ -50,18 +54,18 @@ public record AuditView(List<AuditEntry> entries) implements TableView {
     }
 
     private static List<String> row(AuditEntry entry) {
-        return row(entry, Integer.toString(entry.status()));
+        return row(entry, Cell.of(entry.status()));
     }
 
-    private static List<String> row(AuditEntry entry, String status) {
-        return List.of(
-                time(entry),
-                entry.user(),
-                entry.cluster(),
-                entry.event().kind().word(),
-                what(entry.event()),
-                status,
-                DurationText.seconds(entry.took()));
+    private static List<String> row(AuditEntry entry, Cell status) {
+        return new Cells()
+                .text(time(entry))
+                .text(entry.user())
+                .text(entry.cluster())
+                .text(entry.event().kind().word())
+                .text(what(entry.event()))
+                .cell(status)
+                .cell(Cell.duration(entry.took(), DurationText.seconds(entry.took())));
     }
 
     private static String what(AuditEvent event) {

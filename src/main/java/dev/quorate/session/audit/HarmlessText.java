@@ -103,7 +103,8 @@ public final class HarmlessText {
     }
 
     private static boolean hasHarmlessForm(String item) {
-        return item.matches("[^:=]*|=+") || PAIR.matcher(item).matches();
+        return item.matches("[^:=]*|=+|(voters|learners)=")
+                || PAIR.matcher(item).matches();
     }
 
     /** Known words that are joined by hyphens or underscores could be a password, so they are one term. */

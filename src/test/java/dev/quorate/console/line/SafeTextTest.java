@@ -86,7 +86,7 @@ class SafeTextTest {
                 "set endpoints root:s@h | set endpoints root:***@h",
                 "ETCDCTL_ENDPOINTS=root:s@h get k | ETCDCTL_ENDPOINTS=root:***@h get k",
                 "put /app/env API_TOKEN=abc | put /app/env API_TOKEN=***",
-                "mk /secret/x hunter2 | mk /secret/x ***",
+                "etcdctl put /secret/x hunter2 | etcdctl put /secret/x ***",
                 "lock l -- curl -u ann:s https://h | lock l -- curl -u ann:*** https://h",
                 "watch k -- etcdctl put /secret/x hunter2 | watch k -- etcdctl put /secret/x ***",
             })

@@ -24,8 +24,8 @@ record HarmlessFiles(HarmlessText words) {
 
     /** The fields of etcd's log whose texts stay. The others have requests, keys, variables and command lines. */
     private static final Pattern LOG_FIELD = Pattern.compile(
-            "level|ts|logger|msg|error|panic|name|from|to|took|status|reason|alarm"
-                    + "|(.*[- _])?(id|urls?|dir|path|file|version|address|addr|size|duration|interval|timeout|state|type|cluster|time)");
+            "level|ts|logger|msg|error|panic|name|from|to|took|status|reason|alarm|signal|rtt|variable-name"
+                    + "|(.*[- _])?(id|urls?|dir|path|file|version|address|addr|size|duration|interval|timeout|state|type|cluster|time|mode|retention)");
 
     /** Lines of etcd 3.4 and of the console format, of raft, and of systemd. */
     private static final Pattern OWN_LINE =
@@ -144,13 +144,14 @@ record HarmlessFiles(HarmlessText words) {
         return setting.group(1)
                 + words.ofIdentifier(name)
                 + setting.group(3)
-                + (item ? words.of(value) : value(name, value));
+                + (item && name.equals("name") ? words.ofIdentifier(value) : value(name, value));
     }
 
     private String value(String name, String value) {
         if (name.equals("ExecStart")) {
             String program = value.split("\\s", 2)[0];
-            return (program.matches("[-+@!]*/[\\w./-]+") ? program : words.of(program)) + " " + options(value);
+            return (program.matches("[-+@!]*/[\\w./-]+") ? program : words.of(program))
+                    + (program.equals(value) ? "" : " " + options(value));
         }
         if (name.equals("Environment") || name.equals("Exec")) {
             return options(value);

@@ -75,6 +75,7 @@ class EvidenceArchiveTest {
                             - --discovery-password=Zq7
                             - name: ROOT_PASSWORD
                               value: Zq7
+                            - value: 123456
                         """)).isEqualTo("""
                         # ***
                         ETCD_NAME=etcd1
@@ -91,7 +92,8 @@ class EvidenceArchiveTest {
                             --data-dir=/var/lib/etcd
                             --discovery-password=***
                             - name: ROOT_PASSWORD
-                              value: ***""");
+                              value: ***
+                            - value: ***""");
     }
 
     @Test
