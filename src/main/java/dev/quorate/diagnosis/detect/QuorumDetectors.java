@@ -181,7 +181,7 @@ final class QuorumDetectors {
                 canStart(evidence) && !evidence.names(MemberCondition.STOPPED).isEmpty(),
                 ProblemKind.STOPPED,
                 repairs -> RepairOptions.of(repairs.members().steps(evidence.members(MemberCondition::needsData)))
-                        .precededBy(List.of(repairs.members().startStopped())));
+                        .precededBy(List.of(repairs.members().startMajority())));
     }
 
     /** Whether enough members have their data for a quorum. */

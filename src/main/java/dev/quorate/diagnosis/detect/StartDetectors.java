@@ -46,7 +46,7 @@ final class StartDetectors {
         return Problem.when(
                 best.present() && best.healthy() - blocked < best.needed(),
                 ProblemKind.CANNOT_START,
-                repairs -> RepairOptions.of(repairs.members().startStopped()));
+                repairs -> RepairOptions.of(repairs.members().startMajority()));
     }
 
     /** Every other repair of such a member fails until these are done. */

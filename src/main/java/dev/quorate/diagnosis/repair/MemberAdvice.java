@@ -231,6 +231,24 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                 applies ? "" : START_ONLY);
     }
 
+    /** Without a quorum. etcd's check at the start fails if any running member differs, so one member can keep the majority down. */
+    public Advice startMajority() {
+        List<String> refusing = evidence.names(member -> member.votes()
+                && (!member.hasProcess() || member.keepsFailing())
+                && member.known()
+                        .filter(line -> line.repair() == KnownLogLine.Repair.REBUILD_MEMBER)
+                        .isPresent());
+        List<String> running = evidence.names(member -> member.hasProcess() && !refusing.contains(member.name()));
+        if (running.isEmpty() || refusing.size() < evidence.votesAtBest().needed()) {
+            return startStopped();
+        }
+        return repairs.step(
+                Action.STOP_COPY,
+                running,
+                "Its data differs from that of the majority (%s), which refuses to start while it runs. "
+                        .formatted(String.join(", ", refusing)));
+    }
+
     /** Somebody may have changed the files on purpose. */
     private static String applying(List<MemberEvidence> stopped) {
         List<String> edited = MemberEvidence.names(

@@ -167,6 +167,19 @@ class StartRulesTest {
     }
 
     @Test
+    void aMemberThatKeepsTheMajorityFromStartingIsStoppedFirst() {
+        MemberFindings refusing = MemberFixtures.restarting("1a2b found data inconsistency with peers");
+
+        Diagnosis diagnosis = new BrokenCluster()
+                .leaderless(2, 9)
+                .stopped(refusing)
+                .stopped(refusing)
+                .diagnosis();
+
+        assertThat(diagnosis.next()).contains("stop etcd on etcd1", "the majority (etcd2, etcd3)");
+    }
+
+    @Test
     void aProgramThatIsOlderThanItsDataIsNamed() {
         var cluster = new StoredCluster(
                 EtcdVersion.parse("3.6.0"), 9, 2, List.of(), false, List.of(), Map.of(), List.of(), 0, 0);
