@@ -31,7 +31,7 @@ public record ClusterContexts(
         sessions.change(next);
         if (before.cluster().equals(next.cluster())) {
             resolver.differences(before, next).forEach(change -> notes.accept("changed the session's " + change));
-        } else if (!isDefault(name)) {
+        } else if (!contexts.isDefault(name)) {
             notes.accept("this script now uses %1$s; to use it afterwards too, run: use %1$s".formatted(name));
         } else if (before.layers().base().isPresent()
                 || !before.layers()
@@ -55,8 +55,7 @@ public record ClusterContexts(
     public void add(String name, EtcdSettings settings, Consumer<String> notes) {
         Context context = new Context(name, connecting(SettingValues.NONE, settings));
         contexts.saveForLater(context);
-        notes.accept(
-                isDefault(name)
+        notes.accept(contexts.isDefault(name)
                         ? "saved the context %s, and made it the default".formatted(name)
                         : "saved the context %1$s; to select it, run: use %1$s".formatted(name));
         Session before = sessions.standing();
@@ -69,9 +68,7 @@ public record ClusterContexts(
         }
     }
 
-    private boolean isDefault(String name) {
-        return contexts.current().map(Context::name).equals(Optional.of(name));
-    }
+    
 
     public ClusterLogins logins() {
         return new ClusterLogins(resolver, sessions, connections);

@@ -71,7 +71,7 @@ public record ContextStore(StateDirectory stateDirectory) {
         } catch (IOException e) {
             throw OperatorException.of(ExitCode.IO, "cannot delete context " + name + ": " + e.getMessage());
         }
-        if (remembered().equals(name)) {
+        if (isDefault(name)) {
             forgetCurrent();
         }
     }
@@ -174,7 +174,11 @@ public record ContextStore(StateDirectory stateDirectory) {
         setDefault(Optional.of(get(name).name()));
     }
 
-    private String remembered() {
+    public boolean isDefault(String name) {
+return remembered().equals(name);
+}
+
+private String remembered() {
         Path file = stateDirectory.currentContext();
         if (!Files.isRegularFile(file)) {
             return "";

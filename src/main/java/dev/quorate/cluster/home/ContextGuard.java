@@ -50,7 +50,8 @@ public record ContextGuard(ContextStore contexts, Sessions sessions, Connections
     public void beforeSaving(Invocation invocation, Context next) throws InterruptedException {
         String name = next.name();
         EtcdSettings wanted = sessions.current().etcd();
-        if (isGuarded(name) && !invocation.get(FORCE)) {
+        boolean movesDefault = sessions.inScript() && contexts.isDefault(name);
+if ((isGuarded(name) || movesDefault) && !invocation.get(FORCE)) {
             List<Endpoint> foreign = foreign(wanted, addressesOf(name));
             if (!foreign.isEmpty()) {
                 throw refusal(name, foreign, "choose another name, or add --force to replace the context");
@@ -211,15 +212,22 @@ public record ContextGuard(ContextStore contexts, Sessions sessions, Connections
     private OperatorException refusal(String name, List<Endpoint> foreign, String remedy) {
         return OperatorException.of(
                 ExitCode.INVALID_INPUT,
-                "%s is the name of a %s cluster, and nothing shows that %s belongs to it"
+                "%s is the name of %s cluster, and nothing shows that %s belongs to it"
                         .formatted(
                                 name,
-                                contexts.isProtected(name) ? "protected" : "managed",
+                                kind(name),
                                 foreign.getFirst().authority()),
                 remedy);
     }
 
-    private static String listed(List<Endpoint> endpoints) {
+    private String kind(String name) {
+if (contexts.isProtected(name)) {
+return "a protected";
+}
+return isManaged(name) ? "a managed" : "your default";
+}
+
+private static String listed(List<Endpoint> endpoints) {
         return endpoints.stream().map(Endpoint::authority).collect(Collectors.joining(", "));
     }
 }

@@ -65,7 +65,7 @@ final class ReplayGuard {
     /** @throws OperatorException if {@code command} would go to another cluster */
     void before(ParsedCommand command) {
         if (expected.isPresent() && !namesCluster(command)) {
-            check(command.command().answeredByMembers() || command.command().effect() != Effect.READS);
+            check(!command.command().changesSession());
         }
     }
 
