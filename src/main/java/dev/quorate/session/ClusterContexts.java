@@ -55,7 +55,8 @@ public record ClusterContexts(
     public void add(String name, EtcdSettings settings, Consumer<String> notes) {
         Context context = new Context(name, connecting(SettingValues.NONE, settings));
         contexts.saveForLater(context);
-        notes.accept(contexts.isDefault(name)
+        notes.accept(
+                contexts.isDefault(name)
                         ? "saved the context %s, and made it the default".formatted(name)
                         : "saved the context %1$s; to select it, run: use %1$s".formatted(name));
         Session before = sessions.standing();
@@ -67,8 +68,6 @@ public record ClusterContexts(
             sessions.change(next);
         }
     }
-
-    
 
     public ClusterLogins logins() {
         return new ClusterLogins(resolver, sessions, connections);

@@ -175,10 +175,10 @@ public record ContextStore(StateDirectory stateDirectory) {
     }
 
     public boolean isDefault(String name) {
-return remembered().equals(name);
-}
+        return remembered().equals(name);
+    }
 
-private String remembered() {
+    private String remembered() {
         Path file = stateDirectory.currentContext();
         if (!Files.isRegularFile(file)) {
             return "";

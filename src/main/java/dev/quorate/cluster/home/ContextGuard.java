@@ -51,7 +51,7 @@ public record ContextGuard(ContextStore contexts, Sessions sessions, Connections
         String name = next.name();
         EtcdSettings wanted = sessions.current().etcd();
         boolean movesDefault = sessions.inScript() && contexts.isDefault(name);
-if ((isGuarded(name) || movesDefault) && !invocation.get(FORCE)) {
+        if ((isGuarded(name) || movesDefault) && !invocation.get(FORCE)) {
             List<Endpoint> foreign = foreign(wanted, addressesOf(name));
             if (!foreign.isEmpty()) {
                 throw refusal(name, foreign, "choose another name, or add --force to replace the context");
@@ -213,21 +213,18 @@ if ((isGuarded(name) || movesDefault) && !invocation.get(FORCE)) {
         return OperatorException.of(
                 ExitCode.INVALID_INPUT,
                 "%s is the name of %s cluster, and nothing shows that %s belongs to it"
-                        .formatted(
-                                name,
-                                kind(name),
-                                foreign.getFirst().authority()),
+                        .formatted(name, kind(name), foreign.getFirst().authority()),
                 remedy);
     }
 
     private String kind(String name) {
-if (contexts.isProtected(name)) {
-return "a protected";
-}
-return isManaged(name) ? "a managed" : "your default";
-}
+        if (contexts.isProtected(name)) {
+            return "a protected";
+        }
+        return isManaged(name) ? "a managed" : "your default";
+    }
 
-private static String listed(List<Endpoint> endpoints) {
+    private static String listed(List<Endpoint> endpoints) {
         return endpoints.stream().map(Endpoint::authority).collect(Collectors.joining(", "));
     }
 }

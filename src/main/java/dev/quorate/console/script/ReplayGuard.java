@@ -4,7 +4,6 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.kernel.command.ChangeTarget;
-import dev.quorate.kernel.command.Effect;
 import dev.quorate.session.Session;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;

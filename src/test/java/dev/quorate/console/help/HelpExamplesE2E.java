@@ -45,11 +45,11 @@ class HelpExamplesE2E {
 
     /** A field that looks like a number, a size, a duration, a flag or a dash. Values of keys and settings, IDs and versions are text. */
     private static final Pattern VALUE_AS_TEXT = Pattern.compile(
-            "\"(?!(value|before|after|id|lease|serial|hash|etcdctl|api|\\w+_version)\")\\w+\":\"(-|true|false|yes|no|-?[\\d,]+(\\.\\d+)? ?(%|[kMG]?B|[mµ]?s|d|days)?)\"");
+            "\"(?!(setting|value|before|after|id|lease|serial|hash|etcdctl|api|\\w+_version)\")\\w+\":\"(-|true|false|yes|no|-?[\\d,]+(\\.\\d+)? ?(%|[kMG]?B|[mµ]?s|d|days)?)\"");
 
     /** Commands that change only local files or the session, and would fail a second time. */
     private static final Pattern ONCE = Pattern.compile(
-            "context (save|delete)|pki (issue|request|renew|revoke)|cluster (init|export)|snapshot (save|restore|prune|drill)|kv export|recover collect|use|unlock|(un)?protect");
+            "context (save|delete)|pki (issue|request|renew|revoke)|cluster (init|export)|snapshot (save|restore|prune|drill)|kv export|recover collect|export-as|use|unlock|(un)?protect");
 
     @TempDir
     private static Path home;

@@ -160,12 +160,12 @@ class ReplayTest {
     }
 
     @Test
-void aScriptThatTheRecordingRunsIsKeptOffAnotherClusterToo() throws IOException {
-stops(on("prod (p:2379, ID 7)") + "run " + Files.writeString(home.resolve("b.q"), "write"), "");
-}
+    void aScriptThatTheRecordingRunsIsKeptOffAnotherClusterToo() throws IOException {
+        stops(on("prod (p:2379, ID 7)") + "run " + Files.writeString(home.resolve("b.q"), "write"), "");
+    }
 
-@Test
-void anIncludedRecordingDoesNotMoveItsScript() throws IOException {
+    @Test
+    void anIncludedRecordingDoesNotMoveItsScript() throws IOException {
         Files.writeString(home.resolve("b.q"), PROD + "write");
 
         stops("include b.q\nwrite", "");

@@ -432,15 +432,16 @@ class ContextCommandsTest {
     }
 
     @Test
-void aScriptDoesNotPointTheDefaultContextToAnotherCluster() {
-save("dev", "d:2379");
-contexts.use("dev");
+    void aScriptDoesNotPointTheDefaultContextToAnotherCluster() {
+        save("dev", "d:2379");
+        contexts.use("dev");
 
-assertThatThrownBy(() -> sessions.script(() -> run("connect", URL, "--save", "dev"))).hasMessageContaining("dev is the name of your default cluster");
-assertThat(contexts.endpoints("dev")).containsExactly(new Endpoint("d:2379"));
-}
+        assertThatThrownBy(() -> sessions.script(() -> run("connect", URL, "--save", "dev")))
+                .hasMessageContaining("dev is the name of your default cluster");
+        assertThat(contexts.endpoints("dev")).containsExactly(new Endpoint("d:2379"));
+    }
 
-private KnownCluster described(String address) {
+    private KnownCluster described(String address) {
         Path file = home.resolve("clusters/prod/cluster.yaml");
         ClusterFile.write(file, "name: prod\nmembers: [{name: etcd7, address: %s}]\n".formatted(address), true);
         return KnownCluster.of(ClusterFile.read(file), contexts.stateDirectory());
