@@ -592,10 +592,10 @@ class SeveralHomesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"manager: process, later: true", "manager: later"})
+    @ValueSource(strings = {"$0\n$1later: true", "$1manager: later"})
     void aSettingOfALaterReleaseIsNeverOverwritten(String service) throws Exception {
         String body = Files.readString(record("etcd2"))
-                .replace("manager: process", service)
+                .replaceAll("(?m)^(.*)manager: process", service)
                 .replaceFirst("sha256 .*\n$", "");
         String newer = body + "sha256 " + Sha256.of(body.getBytes(StandardCharsets.UTF_8)) + "\n";
         Files.writeString(record("etcd2"), newer);

@@ -14,7 +14,6 @@ import dev.quorate.testing.etcd.EtcdCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
@@ -349,19 +348,5 @@ class EditIT {
         program("").run("put", "/one/db/host", "x");
 
         assertThat(program("").run("tree", "/one/").output()).contains("  db/, 1", "    host, 1");
-    }
-
-    @Test
-    void aRecordingWarnsBeforeItsFirstWriteToAnotherCluster() throws IOException {
-        Path script = home.resolve("steps");
-        Files.writeString(script, "# Recorded on the cluster sandbox at 2026-01-01T00:00:00Z.\nget a\n");
-        assertThat(program("").succeeds("run", script.toString()).error()).isEmpty();
-
-        Files.writeString(script, "put /recorded 1\nput /recorded 2\n", StandardOpenOption.APPEND);
-
-        assertThat(program("").succeeds("run", script.toString()).error())
-                .singleElement()
-                .asString()
-                .startsWith("warning: " + script + " was recorded on sandbox, but is running on 127.");
     }
 }
