@@ -50,8 +50,9 @@ public final class HarmlessText {
 
     /** Loaded on first use: most commands record no text. */
     private static final class Vocabulary {
-        static final Set<String> WORDS =
-                BundledFile.rows(HarmlessText.class, "harmless-words.txt").collect(Collectors.toSet());
+        static final Set<String> WORDS = BundledFile.rows(HarmlessText.class, "harmless-words.txt")
+                .flatMap(row -> Stream.of(row.split(" ")))
+                .collect(Collectors.toSet());
     }
 
     private final Predicate<String> known;

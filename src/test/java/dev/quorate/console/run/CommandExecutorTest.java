@@ -215,7 +215,7 @@ class CommandExecutorTest {
                         "{\"time\":\"2026-01-02T03:04:05Z\",\"user\":\"ann\",\"cluster\":\"127.0.0.1:2379\","
                                 + "\"kind\":\"change\","
                                 + "\"line\":\"put k (9 bytes) --user root:***\",\"status\":0,\"milliseconds\":0,\"format\":2,\"hash\":");
-        assertThat(lines.get(2)).contains("\"kind\":\"read\",\"line\":\"member remove x --dry-run\"");
+        assertThat(lines.get(2)).contains("\"kind\":\"read\",\"line\":\"member remove *** --dry-run\"");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(shell.audit())))
                 .isEqualTo("rw-------");
     }

@@ -44,7 +44,7 @@ record AuditCommands(StateDirectory stateDirectory, CommandParser parser, Clock 
         return List.of(
                 CommandSpec.named("audit show", "Shows who changed what, according to the audit log")
                         .details("""
-                        The audit log records every command, plan, step and change to a host that was made with this state directory. It has names, keys and paths, but no values, passwords or shell commands; *** marks what was left out. Times are in UTC.
+                        The audit log records every command, plan, step and change to a host that was made with this state directory. It has names, keys and paths, but no values, passwords or shell commands; *** marks what was removed. Times are in UTC.
                           audit show
                           audit show prod --since 2h --all""")
                         .arguments(ANY_CLUSTER)

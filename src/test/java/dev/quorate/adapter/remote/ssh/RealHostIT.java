@@ -158,13 +158,13 @@ class RealHostIT {
             assertThat(attempts(name)).isEqualTo(1);
         } finally {
             names.forEach(each ->
-                    hosts.run(each, "sh", "-c", "mv /root/common-auth /etc/pam.d; echo ops:ops-password | chpasswd"));
+                    hosts.run(each, "sh", "-c", "mv /etc/common-auth /etc/pam.d; echo ops:ops-password | chpasswd"));
         }
     }
 
     private void countAttempts(String name) {
         hosts.run(name, "sh", "-c", """
-                cp /etc/pam.d/common-auth /root; faillock --user ops --reset
+                cp /etc/pam.d/common-auth /etc; faillock --user ops --reset
                 printf 'auth %s\\n' 'required pam_faillock.so preauth' '[success=1 default=bad] pam_unix.so' \\
                     '[default=die] pam_faillock.so authfail' 'sufficient pam_faillock.so authsucc' >/etc/pam.d/common-auth
                 """);
