@@ -203,12 +203,12 @@ final class ConsoleWiring {
                 shared.sessions(),
                 shared.clock(),
                 binder,
-                new SessionValues(new SessionFacts(shared.sessions(), shared.connections())));
+                new SessionValues(new SessionFacts(shared.sessions(), shared.connections(), shared.diagnosis())));
     }
 
     private Conditions makeConditions() {
         return new Conditions(
-                new SessionFacts(shared.sessions(), shared.connections()), shared.clock(), Sleeper.real());
+                new SessionFacts(shared.sessions(), shared.connections(), shared.diagnosis()), shared.clock(), Sleeper.real());
     }
 
     private CommandChecker scriptLines() {

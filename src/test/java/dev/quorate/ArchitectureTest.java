@@ -255,9 +255,9 @@ class ArchitectureTest {
         "Services, restart, RestartMember|RestartUnresponsiveMember",
         "Membership, remove, RemoveMember|MemberCommands",
         "Membership, add, AddMember|MemberCommands",
-        "RemoveMember, <init>, LeaveStages|MoveFormerDataAside",
+        "RemoveMember, <init>, LeaveStages|MoveFormerDataAside|PromoteMember",
         "StartMember, withNewData, JoinStages|RestoreStages",
-        "StopMember, regardlessOfQuorum, JoinInTemporaryContainer|JoinInTemporaryPod|StartPrecautions|RemovalStages|MoveData|MoveLeftoversAside|StopOldMember|FenceMember|PutBackData|ForceInPlace|PurgeSandbox|SandboxCommands|DataDamage|DatabaseDamage",
+        "StopMember, regardlessOfQuorum, JoinInTemporaryContainer|JoinInTemporaryPod|StartPrecautions|TakeOutOfService|RemovalStages|MoveData|MoveLeftoversAside|StopOldMember|FenceMember|PutBackData|ForceInPlace|PurgeSandbox|SandboxCommands|DataDamage|DatabaseDamage",
     })
     void nothingGoesAroundTheStepsThatGuardAMember(String type, String methods, String callers) {
         DescribedPredicate<JavaAccess<?>> guarded = DescribedPredicate.describe(

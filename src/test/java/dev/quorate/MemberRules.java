@@ -92,7 +92,7 @@ abstract class MemberRules {
                 .isSubsetOf("""
                         AdoptedFile ChangeRecords CopyLogin CopyRevocationList DataSalvage DistributeCertificates ForcedUnitStart HostRestoreTools HostStorage InstallBackupAgent
                         KeepRecord LinkBinaries MemberSources PartialSalvage ReconnectBackups RecordCopies RecoveryMeans ReplacedManifest RestoreInput SecondCluster
-                        ServiceFiles StagedData TrialRun UpdateClusterFile WantedFile
+                        ServiceFiles StagedData TakeOutOfService TrialRun UpdateClusterFile WantedFile
                         """.split("\\s+"));
     }
 }

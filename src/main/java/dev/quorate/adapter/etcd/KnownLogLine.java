@@ -97,6 +97,11 @@ public record KnownLogLine(
         return kind == Kind.SETTING || isAboutInitialCluster();
     }
 
+    /** Whether etcd has refused to start because the hash of another member is not its own. */
+    public boolean reportsOtherData() {
+        return repair == Repair.REBUILD_MEMBER;
+    }
+
     public boolean reportsUsedPort() {
         return text.equals("address already in use");
     }

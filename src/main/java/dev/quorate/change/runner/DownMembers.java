@@ -1,5 +1,6 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.change.step.member.TakeOutOfService;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.FailureException;
@@ -121,7 +122,8 @@ final class DownMembers implements PlanListener {
         if (operation.isRecovery()
                 || refusedStarts.contains(node.name())
                 || state == ServiceStatus.State.DEAD
-                || (node.joined() && !node.files().exists(node.data()))) {
+                || (node.joined() && !node.files().exists(node.data()))
+                || node.files().exists(TakeOutOfService.kept(node))) {
             return Optional.of("run 'recover %s' and follow its advice".formatted(name));
         }
         boolean rolling = kind == LockKind.ROLLING || kind == LockKind.RESUMED;

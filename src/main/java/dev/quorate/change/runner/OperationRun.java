@@ -1,5 +1,9 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.kernel.plan.PlanQuestions;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.concurrent.Lazy;
@@ -54,9 +58,12 @@ final class OperationRun implements AutoCloseable {
     private final AppliedRecorder applied;
     private final DownMembers down;
     private final Lazy<PlanAudit> audit;
+    private final CorruptionRecorder corruption;
+    private ReturnedData.Result data = new ReturnedData.Result.Same();
 
     /** A recovery gives all members the same phase of a switch to TLS, and must not wait for lost hosts to tell theirs. */
-    OperationRun(RunRequest given, ClusterServices access) {
+    OperationRun(RunRequest given, ClusterServices access, CorruptionRecorder corruption) {
+        this.corruption = corruption;
         this.recordedPhase = given.cluster().applied().tlsSwitch();
         this.request = given.operation().isRecovery()
                 ? given
@@ -211,9 +218,11 @@ final class OperationRun implements AutoCloseable {
         RefusalGate clients = RefusalGate.of(operation, context, listener);
         OperationRecorder recorder = new OperationRecorder(operation, context, listener::warned);
         operation.clientChanges(context).forEach(change -> change.begin(context.clusterDirectory()));
-        var identity = new IdentityGate(context, listener::warned);
+        var identity = new IdentityGate(context);
+        var returned = new ReturnedData(context, corruption, this::runAside);
         // The gates that can refuse a step come first, so that nothing is recorded for a step that does not run.
         StepGate gates = held.locking()
+                .then(returned)
                 .then(identity)
                 .then(request.gate().apply(context))
                 .then(clients)
@@ -221,17 +230,30 @@ final class OperationRun implements AutoCloseable {
                 .then(recorder)
                 .then(held.recording());
         try {
-            PlanListener all =
-                    recorder.and(applied).and(identity).and(request.talksToOperator() ? listener.and(down) : listener);
+            PlanListener all = recorder.and(applied).and(identity).and(returned).and(request.talksToOperator() ? listener.and(down) : listener);
             PlanReport report = planRunner().run(plan, all, operator.questions(), gates);
+            data = returned.compare();
             clients.finish();
             return report;
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
         } catch (FailureException e) {
+            FailureException found = e instanceof OperatorException failure && !e.stoppedByOperator() ? returned.addedTo(failure) : e;
             down.inspect(context.reached());
-            FailureException failure = recorder.after(e);
+            FailureException failure = recorder.after(found);
             applied.afterFailure();
             throw failure;
         }
+    }
+
+    /** Runs a step that no plan can foresee. */
+    private void runAside(Step step) {
+        planRunner().run(Plan.ofCommand(operation.name(), List.of(Stage.of(step))), PlanListener.NONE, PlanQuestions.NONE, held.locking());
+    }
+
+    /** What is known about the data of the members that the steps have started. */
+    ReturnedData.Result data() {
+        return data;
     }
 
     /** A plan that has left a host out is not complete. */

@@ -27,7 +27,7 @@ import java.util.Optional;
  *   <li>Refuse if the operation must wait for an unfinished one, or lacks a prerequisite.
  *   <li>Let the operation prepare its files on this machine.
  *   <li>Check the hosts. Stop if a needed one is unfit, and leave the other unfit ones out.
- *   <li>Build the plan again, and run its steps.
+ *   <li>Build the plan again, and run its steps. Compare the data of the members that they have started: see {@link ReturnedData}.
  *   <li>If no host was left out, record that the operation is complete, with the unfinished ones that it ends.
  *   <li>Unlock the directory, report the result, write the final shared record, and unlock the hosts.
  * </ol>
@@ -75,7 +75,7 @@ public final class OperationRunner {
     }
 
     private PlanReport runPhases(RunRequest request) throws Exception {
-        var run = new OperationRun(request, access);
+        var run = new OperationRun(request, access, corruption);
         try (run) {
             run.announce();
             if (request.invocation().dryRun()) {
@@ -117,10 +117,9 @@ public final class OperationRunner {
 
     private PlanReport conclude(RunRequest request, OperationRun run, PlanReport report) throws Exception {
         KnownCluster cluster = run.cluster();
-        ReturnedData returned = ReturnedData.after(
-                report, cluster.clusterDirectory(), corruption, access.tools().clock());
+        
         if (request.caller().isPresent()) {
-            returned.report(request.caller().get()::warned);
+            run.data().report(request.caller().get()::warned, false);
             return report;
         }
         request.operation().done(request.invocation(), cluster, report);
@@ -128,7 +127,7 @@ public final class OperationRunner {
             ShareJournal.run(this, request.invocation(), cluster);
         }
         access.recordRevision(cluster);
-        returned.report(request.invocation()::note);
+        run.data().report(request.invocation()::note, true);
         report.requireClear();
         return report;
     }

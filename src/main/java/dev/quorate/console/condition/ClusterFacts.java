@@ -1,5 +1,7 @@
 package dev.quorate.console.condition;
 
+import dev.quorate.diagnosis.result.Diagnosis;
+import java.util.Optional;
 import dev.quorate.diagnosis.prompt.ClusterHealth;
 import java.util.List;
 
@@ -13,6 +15,11 @@ public interface ClusterFacts {
 
     /** The health of the cluster. If no endpoint answers, it has no members and no quorum. */
     ClusterHealth health() throws InterruptedException;
+
+    /** What {@code status} would find, which may take more requests than {@link #health}. */
+    default Diagnosis diagnosis() throws InterruptedException {
+        return health().diagnosis();
+    }
 
     /** The newest revision. */
     long revision() throws InterruptedException;

@@ -13,7 +13,7 @@ import java.util.List;
 public record ConditionCommands(Conditions conditions) implements CommandGroup {
 
     private static final String GRAMMAR = """
-                healthy              every voting member responds and has a leader, and no alarm is active
+                healthy              every voting member has a leader, and status finds no alarm or blocker
                 quorum               the cluster has quorum
                 exists KEY           the key exists
                 leader == NAME       also !=

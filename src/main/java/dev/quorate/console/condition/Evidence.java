@@ -1,5 +1,7 @@
 package dev.quorate.console.condition;
 
+import dev.quorate.kernel.finding.Severity;
+import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.prompt.ClusterHealth;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -29,9 +31,14 @@ final class Evidence {
 
     boolean healthy() throws InterruptedException {
         ClusterHealth health = health();
-        return health.quorum()
-                && health.healthy() == health.total()
-                && health.alarms().isEmpty();
+        if (!health.quorum() || health.healthy() != health.total() || !health.alarms().isEmpty()) {
+            return false;
+        }
+        Diagnosis found = facts.diagnosis();
+        if (found.severity() == Severity.BLOCKER) {
+            add("but %s (run recover to check it again)".formatted(found.condition().text()));
+        }
+        return found.severity() != Severity.BLOCKER;
     }
 
     boolean quorum() throws InterruptedException {

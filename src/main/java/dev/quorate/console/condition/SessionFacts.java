@@ -1,5 +1,15 @@
 package dev.quorate.console.condition;
 
+import dev.quorate.diagnosis.reading.MemberReadings;
+import dev.quorate.kernel.finding.Severity;
+import dev.quorate.diagnosis.evidence.Depth;
+import dev.quorate.diagnosis.collect.MemberProbe;
+import dev.quorate.diagnosis.reading.Readings;
+import dev.quorate.diagnosis.result.Diagnosis;
+import java.util.Map;
+import java.time.Instant;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.diagnosis.collect.EndpointDiagnosis;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.adapter.etcd.KeyRange;
@@ -21,12 +31,26 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Queries the cluster of the current session. */
-public record SessionFacts(Sessions sessions, Connections connections) implements ClusterFacts {
+public record SessionFacts(Sessions sessions, Connections connections, EndpointDiagnosis endpoints) implements ClusterFacts {
 
     @Override
     public ClusterHealth health() throws InterruptedException {
         ProbeResult result = probe();
         return ClusterHealth.of(sessions.current().cluster(), result, DiagnosisRules.diagnose(result));
+    }
+
+    @Override
+    public Diagnosis diagnosis() throws InterruptedException {
+        Timeouts timeouts = sessions.current().etcd().timeouts();
+        EtcdClient client = connections.client();
+        Instant asked = endpoints.records().clock().instant();
+        ProbeResult result = ClusterProbe.forDiagnosis(client, timeouts);
+        if (!(result instanceof ClusterState state)) {
+            return endpoints.of(result, Map.of());
+        }
+        List<MemberReadings> members = new MemberProbe(client, timeouts, state, Depth.ENDPOINTS)
+                .readOnce(timeouts.dial().plus(client.distanceAllowance()));
+        return endpoints.of(state, Readings.of(members, Readings.Backups.NONE), asked);
     }
 
     @Override

@@ -29,6 +29,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Reads data directories of members. */
 public final class DataDirectories {
 
+    /** The name that a database gets if it differs from those of the majority. A note then takes its place. */
+    public static final String DIFFERING_DATABASE = "db.differs";
+
     private static final int MAX_READINGS = 4;
 
     private final DirectoryFiles files;
@@ -386,10 +389,17 @@ public final class DataDirectories {
         try (SeekableByteChannel channel = files.open(snap.resolve("db"))) {
             return new SnapDirectory(snapshots, Optional.of(DatabaseReader.read(channel)), Optional.empty());
         } catch (DamagedException e) {
-            return new SnapDirectory(snapshots, Optional.empty(), Optional.of("the database " + e.what()));
+            return new SnapDirectory(snapshots, Optional.empty(), Optional.of("the database " + damage(files, snap, e)));
         } catch (NoSuchFileException e) {
             return new SnapDirectory(snapshots, Optional.empty(), Optional.of("the database is missing"));
         }
+    }
+
+    /** Why the database in {@code snap} cannot be read. */
+    static String damage(DirectoryFiles files, Path snap, DamagedException found) throws IOException, InterruptedException {
+        return files.names(snap).contains(DIFFERING_DATABASE)
+                ? "differed from those of the majority, and was renamed to " + DIFFERING_DATABASE
+                : found.what();
     }
 
     /** @param member the directory that contains {@code snap} */

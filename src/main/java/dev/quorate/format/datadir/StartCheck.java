@@ -46,7 +46,7 @@ record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
             files.requireReadable(snap.resolve("db"));
             database = Optional.of(found);
         } catch (DamagedException e) {
-            integrity = new Integrity.Damaged(e.what());
+            integrity = new Integrity.Damaged(DataDirectories.damage(files, snap, e));
         } catch (NoSuchFileException _) {
             integrity = new Integrity.Damaged("is missing");
         }

@@ -190,9 +190,12 @@ record PodAccess(StatefulSetSpec spec, Kubectl kubectl, String name, Sleeper pau
         return PodLogLine.ofTimestamped(result.text());
     }
 
-    /** What the member has logged within {@code period}, by the clock of its node; empty if Kubernetes refuses to show it. */
+    /** What the member has logged within {@code period}, by the clock of its node. */
     List<String> recentLog(Duration period) throws InterruptedException {
         CommandResult result = logs(name, RecentErrors.LINES, "--since=" + period.toSeconds() + "s");
+        if (!result.succeeded()) {
+            throw kubectl().failure("read the log of the pod " + name, result.errorText());
+        }
         return PodLogLine.ofTimestamped(result.text()).stream()
                 .map(PodLogLine::text)
                 .toList();

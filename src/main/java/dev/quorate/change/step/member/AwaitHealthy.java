@@ -153,6 +153,15 @@ public record AwaitHealthy(
         return Optional.empty();
     }
 
+    /** Whether the member at {@code endpoint} knows a leader. This needs no login. */
+    public static boolean isLed(EtcdClient client, Endpoint endpoint) {
+        try {
+            return client.maintenance().status(endpoint).leader() != 0;
+        } catch (OperatorException e) {
+            return e.failure().refusal().isAboutLogin() && hasLeader(client, endpoint);
+        }
+    }
+
     /** By its metrics, which need no login: restored data can have users whose passwords are not known here. */
     private static boolean hasLeader(EtcdClient client, Endpoint endpoint) {
         try {

@@ -1,5 +1,7 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
@@ -29,6 +31,11 @@ import java.util.Optional;
 public final class JoinedData {
 
     private static final Duration TO_HASH = Duration.ofMinutes(2);
+
+    private static final int MAX_COMPARISONS = 4;
+    private static final Duration BETWEEN_COMPARISONS = Duration.ofSeconds(2);
+    private static final String NEW_LOG =
+            "the cluster's raft log probably does not match its database, so another join would end the same way; to get a new log, run 'snapshot save FILE', then 'recover restore FILE'";
 
     private final String name;
     private final List<Endpoint> endpoints;
@@ -85,26 +92,33 @@ public final class JoinedData {
     }
 
     /**
-     * Compares the hash of {@code learner}, which must have applied the log, if its peer URL can be asked. It is asked only once.
+     * Compares the hash of {@code learner}, which must have applied the log, if its peer URL can be asked. One that responds to this
+     * machine is asked only once, because it can also be compared right after its promotion.
      *
+     * @return why it must not get a vote now; empty if it may
      * @throws OperatorException if no voting member has the same hash
      */
-    public void requireSameHash(EtcdClient client, Member learner) throws InterruptedException {
+    public Optional<String> requireSameHash(EtcdClient client, Member learner) throws InterruptedException {
+        Optional<EndpointStatus> own = status(client, learner).flatMap(Reply::value);
         Optional<Endpoint> peerUrl = learner.peerUrls().stream()
                 .filter(url -> url.startsWith("http://") || (overTls.isPresent() && url.startsWith("https://")))
                 .map(Endpoint::new)
                 .findFirst();
-        Optional<EndpointStatus> own = hashRequested || peerUrl.isEmpty()
-                ? Optional.empty()
-                : status(client, learner).flatMap(Reply::value);
-        if (own.isEmpty()) {
-            return;
+        Optional<EndpointStatus> size = own.or(() -> source);
+        if (!sameHash && !hashRequested && peerUrl.isPresent() && size.isPresent()) {
+            hashRequested = own.isPresent();
+            compareAtPeerUrl(client, learner, peerUrl.get(), size.get());
         }
-        hashRequested = true;
-        long revision = own.get().header().revision();
-        Duration timeout = TO_HASH.plus(DataTime.of(own.get().dbSize()));
-        PeerHash port = peerUrl.get().secure() ? overTls.orElseThrow() : PeerHash.FROM_HERE;
-        Optional<HashKv> hash = port.ask(client, peerUrl.get(), revision, timeout);
+        return sameHash || own.isPresent()
+                ? Optional.empty()
+                : Optional.of("the learner is not responding to this machine, so its data cannot be compared with that of the other members");
+    }
+
+    private void compareAtPeerUrl(EtcdClient client, Member learner, Endpoint peerUrl, EndpointStatus status) throws InterruptedException {
+        long revision = status.header().revision();
+        Duration timeout = TO_HASH.plus(DataTime.of(status.dbSize()));
+        PeerHash port = peerUrl.secure() ? overTls.orElseThrow() : PeerHash.FROM_HERE;
+        Optional<HashKv> hash = port.ask(client, peerUrl, revision, timeout);
         if (hash.isEmpty()) {
             return;
         }
@@ -135,13 +149,51 @@ public final class JoinedData {
                 .isPresent();
     }
 
-    /** Waits until {@code voter} knows of its promotion, and compares its data unless that was done before. */
-    public StepState afterPromotion(EtcdClient client, Member voter, Polling polling, String found)
-            throws InterruptedException {
+    /** Takes the vote of a member away again. etcd can do that only by a removal. */
+    @FunctionalInterface
+    public interface Removal {
+        void run() throws InterruptedException;
+    }
+
+    /**
+     * Waits until {@code voter} knows of its promotion, and compares its data unless that was done before.
+     *
+     * @throws OperatorException if it is not found to have the same data, after its {@code removal}
+     */
+    public void afterPromotion(EtcdClient client, Member voter, Polling polling, Removal removal) throws InterruptedException {
         var brief = new Polling(polling.pause(), RunningCluster.PROBE_TIMEOUT, polling.interval());
         DatabaseWait.toReceive(client, brief).until(() -> votes(client, voter));
-        return sameHash ? StepState.done(found) : compare(client, voter, found);
+        if (sameHash) {
+            return;
+        }
+        Optional<Doubt> doubt = compare(client, voter);
+        for (int attempt = 1; attempt < MAX_COMPARISONS && doubt.filter(found -> !found.differs()).isPresent(); attempt++) {
+            polling.pause().sleep(BETWEEN_COMPARISONS);
+            doubt = compare(client, voter);
+        }
+        if (doubt.isPresent()) {
+            throw removed(doubt.get(), removal);
+        }
     }
+
+    private OperatorException removed(Doubt doubt, Removal removal) throws InterruptedException {
+        try {
+            removal.run();
+        } catch (OperatorException e) {
+            return OperatorException.of(
+                    ExitCode.ERROR,
+                    "%s. It is a voting member now, its clients may read wrong data, and it could not be removed: %s".formatted(doubt.text(), e.failure().what()),
+                    "run 'member remove %s'".formatted(ShellCommand.quote(name)),
+                    e);
+        }
+        return OperatorException.of(
+                ExitCode.ERROR,
+                doubt.text() + ", so it was removed from the cluster again",
+                doubt.differs() ? NEW_LOG : "remove that obstacle, and add the member again");
+    }
+
+    /** Why a voter must not be relied on. */
+    record Doubt(boolean differs, String text) {}
 
     private boolean votes(EtcdClient client, Member member) throws InterruptedException {
         return status(client, member)
@@ -151,7 +203,7 @@ public final class JoinedData {
     }
 
     /** One other member with the same hash is enough, because damage to a third is not the fault of this join. */
-    StepState compare(EtcdClient client, Member voter, String found) throws InterruptedException {
+    Optional<Doubt> compare(EtcdClient client, Member voter) throws InterruptedException {
         Optional<Reply<EndpointStatus>> own = status(client, voter);
         String why = "it is not responding to this machine";
         if (own.isPresent()) {
@@ -167,31 +219,23 @@ public final class JoinedData {
                     compared.hashes().values(), compared.hashes().get(at));
             if (compared.gap().behind().containsKey(at)
                     || (equal == 1 && compared.hashes().size() > 1)) {
-                return refusal(
-                        "has joined, but its data differs from that of the other members. It is a voting member now, and its clients can read wrong data");
+                return Optional.of(new Doubt(true, name + " has joined, but its data differs from that of the other members"));
             }
             if (equal > 1
                     && compared.uncompared().stream()
                             .noneMatch(each -> each.name().equals(at.text()))) {
-                return StepState.done(found);
+                return Optional.empty();
             }
             why = compared.uncompared().stream()
                     .map(UncomparedMember::why)
                     .findFirst()
                     .orElse("no other member is responding");
         }
-        return StepState.done(
-                found,
-                List.of(
-                        "it is not known whether %s has the same data as the other members (%s); doctor can compare them"
-                                .formatted(name, why)));
+        return Optional.of(new Doubt(false, "it is not known whether %s has the same data as the other members (%s)".formatted(name, why)));
     }
 
     private StepState.Blocked refusal(String what) {
-        return new StepState.Blocked(
-                name + " " + what,
-                "run 'member remove %s'. The cluster's raft log probably does not match its database, so another join would end the same way; to get a new log, run 'snapshot save FILE', then 'recover restore FILE'"
-                        .formatted(ShellCommand.quote(name)));
+        return new StepState.Blocked(name + " " + what, "run 'member remove %s'; %s".formatted(ShellCommand.quote(name), NEW_LOG));
     }
 
     /** Far away, the handshake with a member that has started then shares its round trips with the checks before its first status. */

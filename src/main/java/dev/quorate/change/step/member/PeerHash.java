@@ -19,17 +19,31 @@ public interface PeerHash {
     /** For a port that accepts the certificate of this machine. A refusal would be an error in the member's log. */
     PeerHash FROM_HERE = EtcdClient::peerHash;
 
-    /** Empty if the port cannot be asked. */
+    /**
+     * Empty if the port cannot be asked.
+     *
+     * @param revision 0 for the newest
+     */
     Optional<HashKv> ask(EtcdClient client, Endpoint peerUrl, long revision, Duration timeout)
             throws InterruptedException;
+
+    /** Whichever way works. One that a port with TLS may refuse comes last. */
+    static PeerHash anyWay(Node member) {
+        return (client, peerUrl, revision, timeout) -> {
+            PeerHash first = peerUrl.secure() ? onHost(member) : FROM_HERE;
+            PeerHash second = peerUrl.secure() ? FROM_HERE : onHost(member);
+            Optional<HashKv> hash = first.ask(client, peerUrl, revision, timeout);
+            return hash.isPresent() ? hash : second.ask(client, peerUrl, revision, timeout);
+        };
+    }
 
     /** For a port that accepts only members: asks on the member's host, with its own certificate. This needs curl. */
     static PeerHash onHost(Node member) {
         return (_, peerUrl, revision, timeout) -> {
             NodeSettings settings = member.settings();
             var script = new ShellScript(
-                    "read the hash of the learner",
-                    "curl -q -gsf --http1.1 --noproxy '*' --connect-timeout 5 -X GET --cacert \"$1\" --cert \"$2\" --key \"$3\" -d \"$4\" \"$5\"");
+                    "read the hash of the member",
+                    "curl -q -gsf --http1.1 --noproxy '*' --connect-timeout 5 -X GET ${1:+--cacert \"$1\"} ${2:+--cert \"$2\" --key \"$3\"} -d \"$4\" \"$5\"");
             ShellCommand request = script.reads(
                     settings.get(Setting.PEER_TRUSTED_CA_FILE).orElse(""),
                     settings.get(Setting.PEER_CERT_FILE).orElse(""),
@@ -43,7 +57,7 @@ public interface PeerHash {
                                 .text(),
                         revision);
             } catch (OperatorException _) {
-                return Optional.empty(); // the hash is then compared after the promotion
+                return Optional.empty(); // the caller tries another way, or reports the member as not compared
             }
         };
     }

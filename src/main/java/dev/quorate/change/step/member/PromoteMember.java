@@ -1,5 +1,6 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.base.failure.Hint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.ServiceStatus.State;
@@ -29,7 +30,7 @@ import java.util.Set;
 
 /**
  * Promotes a learner to a voting member once it has caught up, and waits until it takes part. etcd only requires that the
- * learner has nine tenths of the leader's log, so {@link QuorumPolicy} is asked too. The step is done only when the member's data has been compared.
+ * learner has nine tenths of the leader's log, so {@link QuorumPolicy} is asked too. The member gets or keeps its vote only if {@link JoinedData} finds that it has the data of the others.
  */
 public final class PromoteMember implements Step {
 
@@ -48,7 +49,7 @@ public final class PromoteMember implements Step {
     private final MemberIdentity newcomer;
     private final RunningCluster cluster;
     private final JoinedData data;
-    private volatile Optional<StepState> compared = Optional.empty();
+    private volatile boolean compared;
     private Optional<CatchUp> measured = Optional.empty();
     private Optional<String> refused = Optional.empty();
     private long measuredAt;
@@ -88,8 +89,15 @@ public final class PromoteMember implements Step {
             if (!member.get().started()) {
                 return StepState.needed("not joined yet");
             }
-            return compared.isPresent() ? compared.get() : data.compare(client, member.get(), VOTES);
+            return compared ? StepState.done(VOTES) : data.compare(client, member.get()).map(this::ofVoter).orElse(StepState.done(VOTES));
         }
+    }
+
+    /** An earlier run was interrupted after the promotion. */
+    private StepState ofVoter(JoinedData.Doubt doubt) {
+        return doubt.differs()
+                ? StepState.needed(doubt.text(), List.of("member remove " + newcomer.name()))
+                : StepState.blocked(doubt.text(), Hint.fix("remove that obstacle").thenRepeat());
     }
 
     private Optional<Member> find(EtcdClient client) {
@@ -130,24 +138,15 @@ public final class PromoteMember implements Step {
                     members -> newcomer.among(members).filter(Member::learner).isEmpty());
             Optional<Member> voter = listed.get();
             if (voter.isPresent()) {
-                compared = Optional.of(data.afterPromotion(client, voter.get(), cluster.polling(), VOTES));
+                data.afterPromotion(client, voter.get(), cluster.polling(), new RemoveMember(newcomer, cluster)::apply);
+                compared = true;
             }
         }
     }
 
-    @Override
-    public List<String> notes() {
-        return compared.orElse(null) instanceof StepState.Done done ? done.warnings() : List.of();
-    }
-
-    /** Whether the data of each member that has joined in {@code report} was found to be that of the others. */
+    /** Whether a member has joined in {@code report}, and so was found to have the data of the others. */
     public static boolean hasCompared(PlanReport report) {
-        List<StepOutcome> own = report.outcomes().stream()
-                .filter(outcome -> outcome.step().unwrapped() instanceof PromoteMember)
-                .toList();
-        return !own.isEmpty()
-                && StepOutcome.warnings(own).isEmpty()
-                && own.stream().allMatch(outcome -> outcome.step().notes().isEmpty());
+        return report.outcomes().stream().anyMatch(outcome -> outcome.step().unwrapped() instanceof PromoteMember);
     }
 
     @Override
@@ -179,9 +178,9 @@ public final class PromoteMember implements Step {
             return false;
         }
         if (member.get().learner() && !data.isApplying(client, member.get())) {
-            data.requireSameHash(client, member.get());
+            Optional<String> uncompared = data.requireSameHash(client, member.get());
             try (var leader = client.ask(() -> RunningCluster.leader(client))) {
-                refused = refusal(client, member.get());
+                refused = refusal(client, member.get()).or(() -> uncompared);
                 if (refused.isEmpty()) {
                     promote(
                             leader.get().map(client::at).orElse(client),

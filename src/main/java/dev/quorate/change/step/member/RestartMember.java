@@ -1,5 +1,6 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.cluster.restart.RestartOrder;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.OnDemandHost;
@@ -49,6 +50,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
     private final StartPrecautions precautions;
     private Optional<EtcdVersion> formerVersion = Optional.empty();
     private boolean outage;
+    private boolean restarted;
 
     /** @param expected the votes that earlier steps of the plan will add */
     public RestartMember(
@@ -69,7 +71,13 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
 
     @Override
     public Optional<RunningCluster> returnedTo() {
-        return starting.returnedTo();
+        boolean ordered = restarted && causes.stream().anyMatch(RestartOrder.class::isInstance);
+        return ordered ? Optional.of(cluster) : starting.returnedTo();
+    }
+
+    /** Whether it has restarted a member that was running. */
+    public boolean hasRestarted() {
+        return restarted;
     }
 
     @Override
@@ -206,6 +214,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         guard.check().pass();
         precautions.beforeRestart();
         guard.check().before(() -> node.services().restart(node.service()));
+        restarted = true;
         Optional<ClusterState> before = guard.counted();
         if (before.isEmpty()) {
             // for a moment the process is still the shell that starts etcd

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** A step that can start a member that was down. */
 public interface ReturningStep extends Step {
 
-    /** The cluster, if this step has started one of its members with the data that it had before. */
+    /** The cluster, if this step has started one of its members with the data that it had before, or has restarted one on order. */
     Optional<RunningCluster> returnedTo();
 
     /** {@link #returnedTo} of {@code step} or of the step that it wraps; empty for other steps. */

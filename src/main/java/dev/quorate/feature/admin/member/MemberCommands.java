@@ -155,11 +155,11 @@ record MemberCommands(
 
     private void promote(Invocation invocation) throws InterruptedException {
         long target = new MemberFinder(connections).find(invocation.get(WHICH));
-        var promotion = new Promotion(connections, target);
+        var promotion = new Promotion(connections, target, asEtcdctl);
         Membership leader = promotion.check(invocation).membership();
         var promoted = MembershipChangeView.promoted(target, leader.promote(target));
         invocation.print(HexIds.ofMembers(promoted, invocation.hex()));
-        promotion.compare(invocation);
+        promotion.compare(invocation, () -> connected().change(() -> leader.remove(target)));
     }
 
     private Membership membership() {

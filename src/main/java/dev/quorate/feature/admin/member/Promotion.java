@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.member;
 
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.time.Polling;
@@ -22,11 +24,14 @@ final class Promotion {
 
     private final Connections connections;
     private final long id;
+    private final boolean asEtcdctl;
     private Optional<Learner> learner = Optional.empty();
 
     private record Learner(Member member, JoinedData data, EtcdClient leader) {}
 
-    Promotion(Connections connections, long id) {
+    /** @param asEtcdctl whether a learner that cannot be compared is promoted all the same */
+    Promotion(Connections connections, long id, boolean asEtcdctl) {
+        this.asEtcdctl = asEtcdctl;
         this.connections = connections;
         this.id = id;
     }
@@ -58,7 +63,7 @@ final class Promotion {
                         && each.member().started())
                 .findFirst();
         if (found.isPresent()) {
-            if (found.get().status().isPresent()) {
+            if (found.get().status().isPresent() || !asEtcdctl) {
                 compareBefore(found.get(), leader);
             }
             guard.beforePromoting(invocation, found.get(), state);
@@ -70,24 +75,23 @@ final class Promotion {
     private void compareBefore(MemberState found, EtcdClient leader) throws InterruptedException {
         var data = new JoinedData(found.name(), found.endpoint().stream().toList());
         if (!data.isApplying(leader, found.member())) {
-            data.requireSameHash(leader, found.member());
+            data.requireSameHash(leader, found.member()).ifPresent(why -> {
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "%s was not promoted: %s".formatted(found.name(), why),
+                        "start the learner, or add an endpoint at which this machine reaches it, and run this command again");
+            });
         }
         learner = Optional.of(new Learner(found.member(), data, leader));
     }
 
-    /** @throws OperatorException if the data could not be compared before the promotion, and differs */
-    void compare(Invocation invocation) throws InterruptedException {
+    /** @throws OperatorException if the data could not be compared before the promotion, and is not found to be the same now */
+    void compare(Invocation invocation, JoinedData.Removal removal) throws InterruptedException {
         if (learner.isEmpty() || invocation.dryRun()) {
             return;
         }
         var polling = new Polling(Sleeper.real(), RunningCluster.PROBE_TIMEOUT, POLL_INTERVAL);
         Learner promoted = learner.get();
-        StepState result = promoted.data().afterPromotion(promoted.leader(), promoted.member(), polling, "");
-        if (result instanceof StepState.Blocked blocked) {
-            throw blocked.failure();
-        }
-        if (result instanceof StepState.Done done) {
-            done.warnings().forEach(warning -> invocation.note("warning: " + warning));
-        }
+        promoted.data().afterPromotion(promoted.leader(), promoted.member(), polling, removal);
     }
 }

@@ -1,5 +1,7 @@
 package dev.quorate.feature.observe.doctor;
 
+import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
@@ -56,7 +58,7 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
                     It tries a login, a read, a watch and the JSON gateway. If the cluster is slow, it reports who loads it.
                     Members measure their network latency only every 30 s. To detect a recent slowdown, specify a longer period.
 
-                    The most serious findings are listed first. During an incident, standing warnings are listed only with --full or -w. The exit status is 1 if something must be fixed.
+                    The most serious findings are listed first. During an incident, standing warnings are listed only with --full or -w. The exit status is 1 if there is a blocker, or if an important check has failed, such as the comparison of the data.
                     Each finding has an ID that you can pass to --mute. With -w prometheus, doctor writes metrics for the textfile collector of node_exporter, and its exit status is 0 regardless of the findings.
 
                       doctor
@@ -120,6 +122,25 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
             CheckSummary.of(view.report()).forEach(invocation::note);
         }
         invocation.conclude(view.findings()::requireNoBlocker);
+        if (!invocation.get(MUTE).contains(ClusterCondition.UNVERIFIED.id())) {
+            requireVerified(diagnosed);
+        }
+    }
+
+    /** A member that does not serve has its own finding. Another warning must not hide that the others were not compared. */
+    private static void requireVerified(Assessment found) {
+        List<String> serving = found.evidence().names(MemberCondition.SERVES);
+        List<Observation> failed = found.diagnosis().unchecked().stream()
+                .filter(Observation::preventsHealthy)
+                .filter(each -> found.condition() == ClusterCondition.UNVERIFIED
+                        || (each.subject() == Observation.Subject.DATA_HASHES && serving.size() > 1 && serving.contains(each.member())))
+                .toList();
+        if (!failed.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    String.join("; ", Observation.notChecked(failed)),
+                    "remove that obstacle, and run doctor again; to accept the gap, add --mute unverified");
+        }
     }
 
     private void requireHostsToMeasure(Invocation invocation) {

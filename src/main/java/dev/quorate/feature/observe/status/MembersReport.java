@@ -90,7 +90,12 @@ record MembersReport(
             case NO_WRITES -> throw OperatorException.of(code, "the cluster cannot complete writes", run);
             case LOST_WRITES ->
                 throw OperatorException.of(code, "the cluster has lost writes that it had earlier", run);
-            case NONE -> backups.continuous().forEach(BackupProgress::requireWorking);
+            case NONE -> {
+                backups.continuous().forEach(BackupProgress::requireWorking);
+                if (diagnosis.severity() == Severity.BLOCKER) {
+                    throw OperatorException.of(ExitCode.ERROR, diagnosis.condition().text(), diagnosis.next().isEmpty() ? "run recover" : run);
+                }
+            }
         }
     }
 }

@@ -29,7 +29,7 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
                     Shows one row for each member: role, version, database size and space in use, lag behind the leader, latency, alarms, and days until its certificate expires. It also says whether there is a quorum, and what to do next.
                     The command also shows the age of the last snapshot on this machine, and the snapshot schedule as last seen by doctor or snapshot schedule status. For each continuous backup, it shows how far the backup is behind. SSH is used only to read a continuous backup on a host.
 
-                    The exit status is 0 if the cluster has quorum, and 2 if no endpoint responds. It is 1 if there is no quorum, writes hang, the endpoints belong to different clusters, the revision has decreased, or a continuous backup has stopped.""")
+                    The exit status is 1 if there is a blocker, such as no quorum, an alarm or members with different data, or if a continuous backup has stopped. It is 2 if no endpoint responds, and otherwise 0, even if a member is down.""")
                         .runs(this::show));
     }
 
@@ -40,7 +40,7 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
             report.requireWorking();
         }
         report.print(invocation, warnings(report, asked));
-        if (report.diagnosis().outage() == Outage.NONE) {
+        if (report.diagnosis().outage() == Outage.NONE && !report.showsBlocker()) {
             report.requireWorking();
         } else {
             invocation.conclude(report::requireWorking);

@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.status;
 
+import dev.quorate.kernel.finding.Severity;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.command.Invocation;
@@ -56,6 +57,11 @@ sealed interface StatusReport permits MembersReport, UnreachableReport {
     /** Why members do not answer or are not ready, one line each. */
     List<String> problems();
 
-    /** Fails if the diagnosis has found an outage, or a continuous backup has stopped. */
+    /** Whether the report itself says why {@link #requireWorking} fails. */
+    default boolean showsBlocker() {
+        return diagnosis().severity() == Severity.BLOCKER;
+    }
+
+    /** Fails if the diagnosis has found an outage or another blocker, or a continuous backup has stopped. */
     void requireWorking();
 }

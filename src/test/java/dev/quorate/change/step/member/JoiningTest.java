@@ -1,5 +1,6 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.adapter.etcd.Endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -119,15 +120,14 @@ class JoiningTest {
 
     @Test
     void waitsUntilWhoIsAskedKnowsOfThePromotion() throws Exception {
-        cluster.startedLearner(4, "etcd4", PEER).tellingPromotionsAfter(3);
+        responding(cluster).tellingPromotionsAfter(3);
         host.withService("etcd", State.RUNNING);
-        Step step = new PromoteMember(newcomer(3, 5), LivingMembers.living(cluster));
+        Step step = promotion(cluster);
 
         step.apply();
 
         assertThat(cluster.changes()).containsOnlyOnce("promote 4");
-        assertThat(step.inspect()).isEqualTo(StepState.done("already a voting member", step.notes()));
-        assertThat(step.notes()).singleElement().asString().contains("not known whether etcd4 has the same data");
+        assertThat(step.inspect()).isEqualTo(StepState.done("already a voting member"));
     }
 
     @Test
@@ -170,9 +170,8 @@ class JoiningTest {
 
     @Test
     void aPromotionWithoutAnAnswerIsSentAtMostThreeTimes() throws Exception {
-        cluster.startedLearner(4, "etcd4", PEER);
-        cluster.refusing(Refusal.IN_DOUBT, Refusal.IN_DOUBT, Refusal.IN_DOUBT, Refusal.IN_DOUBT);
-        Step step = new PromoteMember(newcomer(3, 5), LivingMembers.living(cluster));
+        responding(cluster).refusing(Refusal.IN_DOUBT, Refusal.IN_DOUBT, Refusal.IN_DOUBT, Refusal.IN_DOUBT);
+        Step step = promotion(cluster);
 
         assertThatThrownBy(step::apply).isInstanceOf(OperatorException.class);
         step.apply();
@@ -226,15 +225,14 @@ class JoiningTest {
     @Test
     void promotesAsSoonAsItHasCaughtUp() throws Exception {
         host.withDirectory(DATA.resolve("member"), FileAccess.PRIVATE_DIRECTORY).withService("etcd", State.RUNNING);
-        cluster.startedLearner(4, "etcd4", PEER).refusing(Refusal.LEARNER_BEHIND);
-        Step step = new PromoteMember(newcomer(3, 5), LivingMembers.living(cluster));
+        responding(cluster).refusing(Refusal.LEARNER_BEHIND);
+        Step step = promotion(cluster);
 
         assertThat(step.inspect()).isEqualTo(StepState.needed("currently a learner", List.of("member promote etcd4")));
         step.apply();
 
         assertThat(cluster.changes()).containsOnlyOnce("promote 4");
-        assertThat(step.inspect()).isEqualTo(StepState.done("already a voting member", step.notes()));
-        assertThat(step.notes()).singleElement().asString().contains("not known whether etcd4 has the same data");
+        assertThat(step.inspect()).isEqualTo(StepState.done("already a voting member"));
     }
 
     @Test
@@ -247,7 +245,7 @@ class JoiningTest {
                 .answering("http://e1", 1, 2, 100)
                 .answering("http://e2", 2, 2, 100);
 
-        new PromoteMember(newcomer(3, 5), LivingMembers.living(two)).apply();
+        promotion(two.answering("http://e4", 4, 2, 100)).apply();
 
         assertThat(two.changes()).containsExactly("at http://e2", "promote 4");
     }
@@ -374,6 +372,41 @@ class JoiningTest {
 
         assertThat(electing.changes()).containsExactly("remove 4");
         assertThat(step.inspect()).isEqualTo(StepState.done("not a member"));
+    }
+
+    @Test
+    void aLearnerThatCannotBeComparedGetsNoVote() {
+        cluster.startedLearner(4, "etcd4", PEER);
+
+        assertThatThrownBy(promotion(cluster)::apply).hasMessageContainingAll("cannot be compared", "remains a learner");
+
+        assertThat(cluster.changes()).isEmpty();
+    }
+
+    @Test
+    void aMemberThatDiffersAfterItsPromotionLosesItsVote() {
+        responding(cluster).hashing("http://e4", 7);
+
+        assertThatThrownBy(promotion(cluster)::apply).hasMessageContaining("so it was removed");
+
+        assertThat(cluster.changes()).endsWith("promote 4", "remove 4");
+    }
+
+    @Test
+    void aVoterOfAnInterruptedRunIsNotAcceptedWithoutAComparison() throws Exception {
+        host.withService("etcd", State.RUNNING);
+        cluster.member(4, "etcd4", PEER, "http://e4");
+
+        assertThat(promotion(cluster).inspect()).isInstanceOf(StepState.Blocked.class).asString().contains("not known whether etcd4 has the same data");
+    }
+
+    private static FakeCluster responding(FakeCluster members) {
+        return members.startedLearner(4, "etcd4", PEER).answering("http://e4", 4, 1, 100);
+    }
+
+    private Step promotion(FakeCluster members) {
+        var data = new JoinedData("etcd4", List.of(new Endpoint("http://e4")));
+        return new PromoteMember(newcomer(3, 5), LivingMembers.living(members), data);
     }
 
     private JoiningMember newcomer(int major, int minor) {

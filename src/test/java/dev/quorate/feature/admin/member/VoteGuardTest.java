@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.member;
 
+import java.lang.reflect.Proxy;
+import dev.quorate.kernel.command.Invocation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -67,7 +69,7 @@ class VoteGuardTest {
     void aPromotionIsSentToTheLeader() throws Exception {
         cluster.answering("m1", 1, 2, 9).answering("m2", 2, 2, 9);
 
-        assertThat(new Promotion(connections(), 4)
+        assertThat(new Promotion(connections(), 4, true)
                         .check(line().atTerminal().typing("etcd4"))
                         .endpoints())
                 .containsExactly(new Endpoint("m2"));
@@ -83,41 +85,60 @@ class VoteGuardTest {
                 .answering("m1", 1, 1, 9)
                 .answering("m2", lacking);
 
-        assertThatThrownBy(() -> new Promotion(connections(), 2).check(line().atTerminal()))
+        assertThatThrownBy(() -> new Promotion(connections(), 2, false).check(line().atTerminal()))
                 .hasMessageContaining("has revision 5 instead of 9");
     }
 
     @Test
     void refusesAScriptThePromotionOfASilentLearnerThatWouldCostTheQuorum() {
-        assertThatThrownBy(() -> new Promotion(connections(), 4).check(line()))
+        assertThatThrownBy(() -> new Promotion(connections(), 4, true).check(line()))
                 .hasMessage("etcd4 is not responding, and the cluster would have no quorum after promoting this member:"
                         + " 2 of 4 voting members would be healthy, and 3 are required; nothing was changed");
-        assertThatThrownBy(() -> new Promotion(connections(), 4)
+        assertThatThrownBy(() -> new Promotion(connections(), 4, true)
                         .check(line().atTerminal().typing("yes")))
                 .hasMessage("nothing was changed");
     }
 
     @Test
-    void onlyWarnsOfASilentLearnerThatTheQuorumDoesNotNeed() throws Exception {
+    void underTheNameEtcdctlOnlyWarnsOfASilentLearnerThatTheQuorumDoesNotNeed() throws Exception {
         cluster.answering("m3", 3, 1, 9);
         FakeInvocation script = line();
 
-        new Promotion(connections(), 4).check(script);
+        new Promotion(connections(), 4, true).check(script);
 
         assertThat(script.notes()).singleElement().asString().contains("etcd4 is not responding", "3 of 4 voting");
     }
 
     @Test
-    void saysSoIfAMemberDiffersAfterItsPromotion() throws Exception {
+    void refusesALearnerWhoseDataCannotBeCompared() {
+        cluster.answering("m3", 3, 1, 9);
+
+        assertThatThrownBy(() -> new Promotion(connections(), 4, false).check(line())).hasMessageContaining("cannot be compared");
+    }
+
+    @Test
+    void removesAMemberThatDiffersAfterItsPromotion() throws Exception {
         cluster.answering("m4", 4, 1, 9).hashing("m4", 7);
-        var promotion = new Promotion(connections(), 4);
+        var promotion = new Promotion(connections(), 4, false);
         promotion.check(line());
 
-        assertThatThrownBy(() -> promotion.compare(line()))
-                .isInstanceOfSatisfying(
-                        OperatorException.class,
-                        e -> assertThat(e.failure().hint()).contains("member remove etcd4"))
-                .hasMessageContaining("It is a voting member now");
+        assertThatThrownBy(() -> promotion.compare(line(), () -> cluster.membership().remove(4)))
+                .hasMessageContaining("its data differs from that of the other members, so it was removed");
+        assertThat(cluster.changes()).containsExactly("remove 4");
+    }
+
+    @Test
+    void countsTheVotesAgainAfterTheQuestion() {
+        cluster.answering("m3", 3, 1, 9);
+        FakeInvocation real = line().atTerminal().typing("etcd2");
+        var slow = (Invocation) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Invocation.class}, (_, call, arguments) -> {
+            if (!real.notes().isEmpty()) {
+                cluster.answering("m3", 3, 0, 9);
+            }
+            return call.invoke(real, arguments);
+        });
+
+        assertThatThrownBy(() -> guard().beforeRemoving(slow, 2)).hasMessageContaining("no quorum without this member");
     }
 
     @Test

@@ -108,9 +108,9 @@ class OneDiagnosisIT {
         Path database = data("etcd2").resolve("snap/db");
         String bytes = Files.readString(database, StandardCharsets.ISO_8859_1);
         Files.writeString(database, bytes.replace(VALUE, VALUE.replace('a', 'b')), StandardCharsets.ISO_8859_1);
-        assertThat(all.program().runScript("cluster up --start-only --yes").status())
-                .isEqualTo(1);
+        cluster.host("etcd2").services().start("etcd");
         assertThat(all.agreeOn("corrupt", "blocker")).containsExactly("recover member etcd2");
+        assertThat(all.program().runScript("assert healthy").errorText()).contains("a member has damaged data");
         all.type("recover member etcd2 --yes");
         assertThat(all.type("status")).doesNotContain("blocker");
     }
