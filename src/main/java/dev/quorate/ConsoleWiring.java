@@ -208,7 +208,9 @@ final class ConsoleWiring {
 
     private Conditions makeConditions() {
         return new Conditions(
-                new SessionFacts(shared.sessions(), shared.connections(), shared.diagnosis()), shared.clock(), Sleeper.real());
+                new SessionFacts(shared.sessions(), shared.connections(), shared.diagnosis()),
+                shared.clock(),
+                Sleeper.real());
     }
 
     private CommandChecker scriptLines() {

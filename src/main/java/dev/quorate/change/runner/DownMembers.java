@@ -1,6 +1,5 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.change.step.member.TakeOutOfService;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.FailureException;
@@ -8,6 +7,7 @@ import dev.quorate.base.failure.Hint;
 import dev.quorate.change.journal.StepJournal;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.step.member.ReturningStep;
+import dev.quorate.change.step.member.TakeOutOfService;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;

@@ -1,14 +1,12 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.kernel.plan.PlanQuestions;
-import dev.quorate.kernel.plan.Step;
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.failure.Interruption;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.concurrent.Lazy;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.reading.ReadScope;
 import dev.quorate.change.clients.RefusalGate;
 import dev.quorate.change.identity.IdentityGate;
@@ -27,9 +25,11 @@ import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanQuestions;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.PlanRunner;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepGate;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
@@ -230,7 +230,10 @@ final class OperationRun implements AutoCloseable {
                 .then(recorder)
                 .then(held.recording());
         try {
-            PlanListener all = recorder.and(applied).and(identity).and(returned).and(request.talksToOperator() ? listener.and(down) : listener);
+            PlanListener all = recorder.and(applied)
+                    .and(identity)
+                    .and(returned)
+                    .and(request.talksToOperator() ? listener.and(down) : listener);
             PlanReport report = planRunner().run(plan, all, operator.questions(), gates);
             data = returned.compare();
             clients.finish();
@@ -238,7 +241,8 @@ final class OperationRun implements AutoCloseable {
         } catch (InterruptedException e) {
             throw new Interruption(e);
         } catch (FailureException e) {
-            FailureException found = e instanceof OperatorException failure && !e.stoppedByOperator() ? returned.addedTo(failure) : e;
+            FailureException found =
+                    e instanceof OperatorException failure && !e.stoppedByOperator() ? returned.addedTo(failure) : e;
             down.inspect(context.reached());
             FailureException failure = recorder.after(found);
             applied.afterFailure();
@@ -248,7 +252,12 @@ final class OperationRun implements AutoCloseable {
 
     /** Runs a step that no plan can foresee. */
     private void runAside(Step step) {
-        planRunner().run(Plan.ofCommand(operation.name(), List.of(Stage.of(step))), PlanListener.NONE, PlanQuestions.NONE, held.locking());
+        planRunner()
+                .run(
+                        Plan.ofCommand(operation.name(), List.of(Stage.of(step))),
+                        PlanListener.NONE,
+                        PlanQuestions.NONE,
+                        held.locking());
     }
 
     /** What is known about the data of the members that the steps have started. */

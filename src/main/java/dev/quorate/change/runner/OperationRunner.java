@@ -117,7 +117,7 @@ public final class OperationRunner {
 
     private PlanReport conclude(RunRequest request, OperationRun run, PlanReport report) throws Exception {
         KnownCluster cluster = run.cluster();
-        
+
         if (request.caller().isPresent()) {
             run.data().report(request.caller().get()::warned, false);
             return report;

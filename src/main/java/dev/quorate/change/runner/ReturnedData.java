@@ -1,33 +1,33 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.change.step.member.TakeOutOfService;
 import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Hint;
-import dev.quorate.session.health.UncomparedMember;
-import dev.quorate.cluster.log.LogReason;
+import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.KnownLogLine;
-import dev.quorate.session.health.MemberState;
-import dev.quorate.base.time.Polling;
-import dev.quorate.change.step.member.DataComparison;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.concurrent.ParallelWork;
-import dev.quorate.change.step.member.AwaitHealthy;
-import dev.quorate.cluster.data.DatabaseWait;
-import dev.quorate.cluster.node.Node;
-import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.Interruption;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Polling;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.member.AwaitHealthy;
+import dev.quorate.change.step.member.DataComparison;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.ReturningStep;
-import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.change.step.member.TakeOutOfService;
+import dev.quorate.cluster.data.DatabaseWait;
+import dev.quorate.cluster.log.LogReason;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
-import dev.quorate.kernel.plan.Step;
-import dev.quorate.change.operation.OperationContext;
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.failure.Failure;
-import dev.quorate.kernel.plan.StepGate;
 import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepGate;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.UncomparedMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -67,7 +67,8 @@ final class ReturnedData implements PlanListener, StepGate {
             switch (this) {
                 case Same _ -> {}
                 case Postponed(Set<String> members) ->
-                    note.accept("The data of %s will be compared when a majority of the members is running.".formatted(String.join(", ", members)));
+                    note.accept("The data of %s will be compared when a majority of the members is running."
+                            .formatted(String.join(", ", members)));
                 case Unknown(Failure failure) when !strict -> note.accept("warning: " + failure.what());
                 case Unknown(Failure failure) -> throw new OperatorException(failure);
                 case Different(Failure failure) -> throw new OperatorException(failure);
@@ -136,7 +137,9 @@ final class ReturnedData implements PlanListener, StepGate {
     }
 
     private Result compare(EtcdClient client) throws InterruptedException {
-        List<NodeLayout> started = members().stream().filter(member -> returned.contains(member.name())).toList();
+        List<NodeLayout> started = members().stream()
+                .filter(member -> returned.contains(member.name()))
+                .toList();
         List<Node> nodes = started.stream().map(NodeLayout::asInstalled).toList();
         DatabaseWait.toLoad(nodes, context.tools().polling(TO_FIND_LEADER))
                 .until(() -> haveSettled(client, started) || !mayHaveQuorum(client, started));
@@ -147,16 +150,22 @@ final class ReturnedData implements PlanListener, StepGate {
             }
         }
         if (!mayHaveQuorum(client, started)) {
-            return exited.isEmpty() ? new Result.Postponed(new LinkedHashSet<>(returned)) : hasExited(exited.getFirst());
+            return exited.isEmpty()
+                    ? new Result.Postponed(new LinkedHashSet<>(returned))
+                    : hasExited(exited.getFirst());
         }
-        Set<String> running = nodes.stream().filter(node -> !exited.contains(node)).map(Node::name).collect(Collectors.toSet());
+        Set<String> running = nodes.stream()
+                .filter(node -> !exited.contains(node))
+                .map(Node::name)
+                .collect(Collectors.toSet());
         return judge(hashes(client, running), running, exited);
     }
 
     /** Whether each of {@code started} follows a leader, or has exited. */
     private boolean haveSettled(EtcdClient client, List<NodeLayout> started) throws InterruptedException {
         for (NodeLayout member : started) {
-            if (endpoints(member).stream().noneMatch(at -> AwaitHealthy.isLed(client, at)) && member.asInstalled().status().alive()) {
+            if (endpoints(member).stream().noneMatch(at -> AwaitHealthy.isLed(client, at))
+                    && member.asInstalled().status().alive()) {
                 return false;
             }
         }
@@ -170,7 +179,9 @@ final class ReturnedData implements PlanListener, StepGate {
                         ? member.asInstalled().status().alive()
                         : endpoints(member).stream().anyMatch(at -> client.listens(at)));
         return running.stream().filter(Boolean::booleanValue).count() >= Quorum.majorityOf(running.size())
-                || started.stream().flatMap(member -> endpoints(member).stream()).anyMatch(at -> AwaitHealthy.isLed(client, at));
+                || started.stream()
+                        .flatMap(member -> endpoints(member).stream())
+                        .anyMatch(at -> AwaitHealthy.isLed(client, at));
     }
 
     private DataComparison hashes(EtcdClient client, Set<String> wanted) throws InterruptedException {
@@ -178,7 +189,8 @@ final class ReturnedData implements PlanListener, StepGate {
         List<DataComparison> found = new ArrayList<>();
         new Polling(context.tools().pause(), TO_CATCH_UP, BETWEEN_HASHES).until(() -> {
             found.add(DataComparison.of(client, nodes, wanted));
-            return found.getLast().differs() || found.getLast().uncompared(wanted).isEmpty();
+            return found.getLast().differs()
+                    || found.getLast().uncompared(wanted).isEmpty();
         });
         return found.getLast();
     }
@@ -186,26 +198,40 @@ final class ReturnedData implements PlanListener, StepGate {
     /** etcd's own check also refuses a sound member while a damaged one runs, so it counts only if all that run agree. */
     private Result judge(DataComparison found, Set<String> running, List<Node> exited) throws InterruptedException {
         if (found.differs()) {
-            List<String> outvoted = found.outvoted().stream().map(MemberState::name).toList();
+            List<String> outvoted =
+                    found.outvoted().stream().map(MemberState::name).toList();
             return different("the data of the members differs: " + found.text(), found, outvoted);
         }
         List<String> refused = new ArrayList<>();
         for (Node node : exited) {
-            if (!found.majority().isEmpty() && KnownLogLine.in(LogReason.of(node)).filter(KnownLogLine::reportsOtherData).isPresent()) {
+            if (!found.majority().isEmpty()
+                    && KnownLogLine.in(LogReason.of(node))
+                            .filter(KnownLogLine::reportsOtherData)
+                            .isPresent()) {
                 refused.add(node.name());
             }
         }
         if (!refused.isEmpty()) {
-            return different("etcd has found that the data of %s differs from that of the other members".formatted(String.join(", ", refused)), found, refused);
+            return different(
+                    "etcd has found that the data of %s differs from that of the other members"
+                            .formatted(String.join(", ", refused)),
+                    found,
+                    refused);
         }
         if (!exited.isEmpty()) {
             return hasExited(exited.getFirst());
         }
-        return found.uncompared(running).isEmpty() ? new Result.Same() : unknown(UncomparedMember.text(found.uncompared(running)));
+        return found.uncompared(running).isEmpty()
+                ? new Result.Same()
+                : unknown(UncomparedMember.text(found.uncompared(running)));
     }
 
     private Result different(String what, DataComparison found, List<String> wrong) {
-        found.state().ifPresent(state -> corruption.record(context.clusterDirectory(), state, context.tools().clock().instant()));
+        found.state()
+                .ifPresent(state -> corruption.record(
+                        context.clusterDirectory(),
+                        state,
+                        context.tools().clock().instant()));
         List<String> agreeing = found.majority().stream().map(MemberState::name).toList();
         List<String> lines = new ArrayList<>(List.of(what));
         for (String name : wrong) {
@@ -216,13 +242,16 @@ final class ReturnedData implements PlanListener, StepGate {
         }
         return new Result.Different(new Failure(
                 String.join("\n", lines),
-                Hint.diagnose("run 'recover %s' to see how to rebuild the members that differ".formatted(context.name())),
+                Hint.diagnose(
+                        "run 'recover %s' to see how to rebuild the members that differ".formatted(context.name())),
                 ExitCode.ERROR));
     }
 
     private String takeOut(String name, List<String> agreeing, int needed) {
         try {
-            Node node = cluster.orElseThrow().nodes().apply(name)
+            Node node = cluster.orElseThrow()
+                    .nodes()
+                    .apply(name)
                     .orElseThrow(() -> OperatorException.of(ExitCode.ERROR, "it is not in the cluster file"));
             List<Endpoint> others = members().stream()
                     .filter(member -> agreeing.contains(member.name()))
@@ -232,7 +261,8 @@ final class ReturnedData implements PlanListener, StepGate {
             return "Quorate has stopped %s, which cannot start again until it is rebuilt. Its database is kept as %s."
                     .formatted(name, TakeOutOfService.kept(node));
         } catch (OperatorException e) {
-            return "Clients may read wrong data from %s, because Quorate could not take it out of service: %s".formatted(name, e.failure().what());
+            return "Clients may read wrong data from %s, because Quorate could not take it out of service: %s"
+                    .formatted(name, e.failure().what());
         }
     }
 
@@ -245,8 +275,10 @@ final class ReturnedData implements PlanListener, StepGate {
 
     private Result unknown(String members) {
         return new Result.Unknown(new Failure(
-                "could not compare the data of %s with the other members. It was started, and is still running".formatted(members),
-                Hint.diagnose("run 'recover %s' to compare the data; if authentication is enabled, add --user root".formatted(context.name())),
+                "could not compare the data of %s with the other members. It was started, and is still running"
+                        .formatted(members),
+                Hint.diagnose("run 'recover %s' to compare the data; if authentication is enabled, add --user root"
+                        .formatted(context.name())),
                 ExitCode.ERROR));
     }
 

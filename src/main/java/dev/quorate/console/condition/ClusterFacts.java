@@ -1,8 +1,7 @@
 package dev.quorate.console.condition;
 
-import dev.quorate.diagnosis.result.Diagnosis;
-import java.util.Optional;
 import dev.quorate.diagnosis.prompt.ClusterHealth;
+import dev.quorate.diagnosis.result.Diagnosis;
 import java.util.List;
 
 /**

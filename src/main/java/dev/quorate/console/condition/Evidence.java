@@ -1,8 +1,8 @@
 package dev.quorate.console.condition;
 
-import dev.quorate.kernel.finding.Severity;
-import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.prompt.ClusterHealth;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.kernel.finding.Severity;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -31,12 +31,15 @@ final class Evidence {
 
     boolean healthy() throws InterruptedException {
         ClusterHealth health = health();
-        if (!health.quorum() || health.healthy() != health.total() || !health.alarms().isEmpty()) {
+        if (!health.quorum()
+                || health.healthy() != health.total()
+                || !health.alarms().isEmpty()) {
             return false;
         }
         Diagnosis found = facts.diagnosis();
         if (found.severity() == Severity.BLOCKER) {
-            add("but %s (run recover to check it again)".formatted(found.condition().text()));
+            add("but %s (run recover to check it again)"
+                    .formatted(found.condition().text()));
         }
         return found.severity() != Severity.BLOCKER;
     }

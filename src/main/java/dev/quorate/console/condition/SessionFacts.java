@@ -1,16 +1,7 @@
 package dev.quorate.console.condition;
 
-import dev.quorate.diagnosis.reading.MemberReadings;
-import dev.quorate.kernel.finding.Severity;
-import dev.quorate.diagnosis.evidence.Depth;
-import dev.quorate.diagnosis.collect.MemberProbe;
-import dev.quorate.diagnosis.reading.Readings;
-import dev.quorate.diagnosis.result.Diagnosis;
-import java.util.Map;
-import java.time.Instant;
-import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.diagnosis.collect.EndpointDiagnosis;
 import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.Member;
@@ -18,7 +9,13 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.diagnosis.collect.EndpointDiagnosis;
+import dev.quorate.diagnosis.collect.MemberProbe;
+import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.prompt.ClusterHealth;
+import dev.quorate.diagnosis.reading.MemberReadings;
+import dev.quorate.diagnosis.reading.Readings;
+import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;
@@ -26,12 +23,15 @@ import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.ProbeResult;
 import dev.quorate.session.health.ProbeTimeouts;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Queries the cluster of the current session. */
-public record SessionFacts(Sessions sessions, Connections connections, EndpointDiagnosis endpoints) implements ClusterFacts {
+public record SessionFacts(Sessions sessions, Connections connections, EndpointDiagnosis endpoints)
+        implements ClusterFacts {
 
     @Override
     public ClusterHealth health() throws InterruptedException {

@@ -389,14 +389,16 @@ public final class DataDirectories {
         try (SeekableByteChannel channel = files.open(snap.resolve("db"))) {
             return new SnapDirectory(snapshots, Optional.of(DatabaseReader.read(channel)), Optional.empty());
         } catch (DamagedException e) {
-            return new SnapDirectory(snapshots, Optional.empty(), Optional.of("the database " + damage(files, snap, e)));
+            return new SnapDirectory(
+                    snapshots, Optional.empty(), Optional.of("the database " + damage(files, snap, e)));
         } catch (NoSuchFileException e) {
             return new SnapDirectory(snapshots, Optional.empty(), Optional.of("the database is missing"));
         }
     }
 
     /** Why the database in {@code snap} cannot be read. */
-    static String damage(DirectoryFiles files, Path snap, DamagedException found) throws IOException, InterruptedException {
+    static String damage(DirectoryFiles files, Path snap, DamagedException found)
+            throws IOException, InterruptedException {
         return files.names(snap).contains(DIFFERING_DATABASE)
                 ? "differed from those of the majority, and was renamed to " + DIFFERING_DATABASE
                 : found.what();

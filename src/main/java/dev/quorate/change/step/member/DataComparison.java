@@ -1,26 +1,26 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.adapter.etcd.EndpointStatus;
-import dev.quorate.adapter.etcd.Quorum;
-import dev.quorate.session.health.HashVerdict;
-import dev.quorate.model.nodeconfig.Setting;
-import dev.quorate.base.concurrent.ParallelWork;
-import dev.quorate.session.health.RevisionGap;
-import dev.quorate.adapter.etcd.Member;
-import dev.quorate.session.health.UncomparedMember;
 import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.adapter.etcd.HashKv;
-import dev.quorate.cluster.node.RunningCluster;
-import dev.quorate.session.health.ClusterProbe;
-import dev.quorate.session.health.ProbeResult;
-import dev.quorate.cluster.node.Node;
+import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.HashKv;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.HashVerdict;
 import dev.quorate.session.health.MemberHashes;
-import java.util.Collections;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.RevisionGap;
+import dev.quorate.session.health.UncomparedMember;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,11 +41,14 @@ public record DataComparison(MemberHashes hashes, List<MemberState> members, Opt
      * Asks the client ports and, if that leaves one of {@code wanted} uncompared, the peer ports of {@code nodes}. Those need no
      * login.
      */
-    public static DataComparison of(EtcdClient client, List<Node> nodes, Set<String> wanted) throws InterruptedException {
+    public static DataComparison of(EtcdClient client, List<Node> nodes, Set<String> wanted)
+            throws InterruptedException {
         ProbeResult probed = ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT);
         if (probed instanceof ClusterState state) {
             var found = new DataComparison(
-                    MemberHashes.of(client, state.members(), RunningCluster.PROBE_TIMEOUT), state.members(), Optional.of(state));
+                    MemberHashes.of(client, state.members(), RunningCluster.PROBE_TIMEOUT),
+                    state.members(),
+                    Optional.of(state));
             if (found.uncompared(wanted).isEmpty()) {
                 return found;
             }
@@ -65,8 +68,13 @@ public record DataComparison(MemberHashes hashes, List<MemberState> members, Opt
         if (revisions.size() > 1) {
             answers = ask(client, nodes, revision);
         }
-        List<Long> compactions = answers.stream().flatMap(Optional::stream).map(HashKv::compactRevision).toList();
-        long common = compactions.stream().max(Comparator.comparing(each -> Collections.frequency(compactions, each))).orElse(0L);
+        List<Long> compactions = answers.stream()
+                .flatMap(Optional::stream)
+                .map(HashKv::compactRevision)
+                .toList();
+        long common = compactions.stream()
+                .max(Comparator.comparing(each -> Collections.frequency(compactions, each)))
+                .orElse(0L);
         Map<Endpoint, Integer> hashes = new LinkedHashMap<>();
         List<MemberState> members = new ArrayList<>();
         List<UncomparedMember> uncompared = new ArrayList<>();
@@ -75,18 +83,26 @@ public record DataComparison(MemberHashes hashes, List<MemberState> members, Opt
             Optional<HashKv> hash = answers.get(index).filter(each -> each.compactRevision() == common);
             Optional<Endpoint> peerUrl = peerUrl(node);
             members.add(new MemberState(
-                    new Member(index + 1, node.name(), List.of(), List.of(), false), peerUrl, Optional.empty(), Optional.empty(), Duration.ZERO));
+                    new Member(index + 1, node.name(), List.of(), List.of(), false),
+                    peerUrl,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Duration.ZERO));
             if (hash.isPresent() && Collections.frequency(compactions, common) > 1) {
                 hashes.put(peerUrl.orElseThrow(), hash.get().hash());
             } else {
                 uncompared.add(new UncomparedMember(
-                        node.name(), UncomparedMember.Reason.FAILED, "neither the client ports nor the peer ports gave hashes that can be compared"));
+                        node.name(),
+                        UncomparedMember.Reason.FAILED,
+                        "neither the client ports nor the peer ports gave hashes that can be compared"));
             }
         }
-        return new DataComparison(new MemberHashes(revision, hashes, RevisionGap.NONE, uncompared), members, Optional.empty());
+        return new DataComparison(
+                new MemberHashes(revision, hashes, RevisionGap.NONE, uncompared), members, Optional.empty());
     }
 
-    private static List<Optional<HashKv>> ask(EtcdClient client, List<Node> nodes, long revision) throws InterruptedException {
+    private static List<Optional<HashKv>> ask(EtcdClient client, List<Node> nodes, long revision)
+            throws InterruptedException {
         return ParallelWork.onHosts(nodes, node -> {
             Optional<Endpoint> url = peerUrl(node);
             return url.isEmpty() ? Optional.empty() : PeerHash.anyWay(node).ask(client, url.get(), revision, TO_HASH);
@@ -94,7 +110,9 @@ public record DataComparison(MemberHashes hashes, List<MemberState> members, Opt
     }
 
     private static Optional<Endpoint> peerUrl(Node node) {
-        return node.settings().list(Setting.INITIAL_ADVERTISE_PEER_URLS).stream().findFirst().map(Endpoint::new);
+        return node.settings().list(Setting.INITIAL_ADVERTISE_PEER_URLS).stream()
+                .findFirst()
+                .map(Endpoint::new);
     }
 
     public boolean differs() {
@@ -107,7 +125,9 @@ public record DataComparison(MemberHashes hashes, List<MemberState> members, Opt
 
     /** Those of {@code names} about whose data nothing is known. */
     public List<UncomparedMember> uncompared(Set<String> names) {
-        return hashes.uncompared().stream().filter(member -> names.contains(member.name())).toList();
+        return hashes.uncompared().stream()
+                .filter(member -> names.contains(member.name()))
+                .toList();
     }
 
     /** How many members must agree. */
@@ -123,16 +143,21 @@ public record DataComparison(MemberHashes hashes, List<MemberState> members, Opt
                         .filter(at -> hashes.hashes().containsKey(at) && !outvoted.contains(at))
                         .isPresent())
                 .toList();
-        long values = agreeing.stream().map(member -> hashes.hashes().get(member.endpoint().orElseThrow())).distinct().count();
+        long values = agreeing.stream()
+                .map(member -> hashes.hashes().get(member.endpoint().orElseThrow()))
+                .distinct()
+                .count();
         boolean decided = !differs() || !outvoted.isEmpty();
         return decided && values == 1 && agreeing.size() >= needed() ? agreeing : List.of();
     }
 
     /** The members that differ from the {@link #majority}. Releases of etcd can hash the same data differently, so one of it must run their version. */
     public List<MemberState> outvoted() {
-        List<Optional<String>> versions = majority().stream().map(DataComparison::version).toList();
+        List<Optional<String>> versions =
+                majority().stream().map(DataComparison::version).toList();
         return members.stream()
-                .filter(member -> member.endpoint().filter(outvotedEndpoints()::contains).isPresent())
+                .filter(member ->
+                        member.endpoint().filter(outvotedEndpoints()::contains).isPresent())
                 .filter(member -> hashes.gap().exists() ? !versions.isEmpty() : versions.contains(version(member)))
                 .toList();
     }

@@ -1,13 +1,13 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.HashKv;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.DataTime;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.data.DatabaseWait;
@@ -111,10 +111,12 @@ public final class JoinedData {
         }
         return sameHash || own.isPresent()
                 ? Optional.empty()
-                : Optional.of("the learner is not responding to this machine, so its data cannot be compared with that of the other members");
+                : Optional.of(
+                        "the learner is not responding to this machine, so its data cannot be compared with that of the other members");
     }
 
-    private void compareAtPeerUrl(EtcdClient client, Member learner, Endpoint peerUrl, EndpointStatus status) throws InterruptedException {
+    private void compareAtPeerUrl(EtcdClient client, Member learner, Endpoint peerUrl, EndpointStatus status)
+            throws InterruptedException {
         long revision = status.header().revision();
         Duration timeout = TO_HASH.plus(DataTime.of(status.dbSize()));
         PeerHash port = peerUrl.secure() ? overTls.orElseThrow() : PeerHash.FROM_HERE;
@@ -160,14 +162,18 @@ public final class JoinedData {
      *
      * @throws OperatorException if it is not found to have the same data, after its {@code removal}
      */
-    public void afterPromotion(EtcdClient client, Member voter, Polling polling, Removal removal) throws InterruptedException {
+    public void afterPromotion(EtcdClient client, Member voter, Polling polling, Removal removal)
+            throws InterruptedException {
         var brief = new Polling(polling.pause(), RunningCluster.PROBE_TIMEOUT, polling.interval());
         DatabaseWait.toReceive(client, brief).until(() -> votes(client, voter));
         if (sameHash) {
             return;
         }
         Optional<Doubt> doubt = compare(client, voter);
-        for (int attempt = 1; attempt < MAX_COMPARISONS && doubt.filter(found -> !found.differs()).isPresent(); attempt++) {
+        for (int attempt = 1;
+                attempt < MAX_COMPARISONS
+                        && doubt.filter(found -> !found.differs()).isPresent();
+                attempt++) {
             polling.pause().sleep(BETWEEN_COMPARISONS);
             doubt = compare(client, voter);
         }
@@ -182,7 +188,8 @@ public final class JoinedData {
         } catch (OperatorException e) {
             return OperatorException.of(
                     ExitCode.ERROR,
-                    "%s. It is a voting member now, its clients may read wrong data, and it could not be removed: %s".formatted(doubt.text(), e.failure().what()),
+                    "%s. It is a voting member now, its clients may read wrong data, and it could not be removed: %s"
+                            .formatted(doubt.text(), e.failure().what()),
                     "run 'member remove %s'".formatted(ShellCommand.quote(name)),
                     e);
         }
@@ -219,7 +226,8 @@ public final class JoinedData {
                     compared.hashes().values(), compared.hashes().get(at));
             if (compared.gap().behind().containsKey(at)
                     || (equal == 1 && compared.hashes().size() > 1)) {
-                return Optional.of(new Doubt(true, name + " has joined, but its data differs from that of the other members"));
+                return Optional.of(
+                        new Doubt(true, name + " has joined, but its data differs from that of the other members"));
             }
             if (equal > 1
                     && compared.uncompared().stream()
@@ -231,11 +239,13 @@ public final class JoinedData {
                     .findFirst()
                     .orElse("no other member is responding");
         }
-        return Optional.of(new Doubt(false, "it is not known whether %s has the same data as the other members (%s)".formatted(name, why)));
+        return Optional.of(new Doubt(
+                false, "it is not known whether %s has the same data as the other members (%s)".formatted(name, why)));
     }
 
     private StepState.Blocked refusal(String what) {
-        return new StepState.Blocked(name + " " + what, "run 'member remove %s'; %s".formatted(ShellCommand.quote(name), NEW_LOG));
+        return new StepState.Blocked(
+                name + " " + what, "run 'member remove %s'; %s".formatted(ShellCommand.quote(name), NEW_LOG));
     }
 
     /** Far away, the handshake with a member that has started then shares its round trips with the checks before its first status. */

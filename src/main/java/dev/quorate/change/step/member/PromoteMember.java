@@ -1,11 +1,11 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.base.failure.Hint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.data.DatabaseWait;
@@ -16,7 +16,6 @@ import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
-import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -89,7 +88,9 @@ public final class PromoteMember implements Step {
             if (!member.get().started()) {
                 return StepState.needed("not joined yet");
             }
-            return compared ? StepState.done(VOTES) : data.compare(client, member.get()).map(this::ofVoter).orElse(StepState.done(VOTES));
+            return compared
+                    ? StepState.done(VOTES)
+                    : data.compare(client, member.get()).map(this::ofVoter).orElse(StepState.done(VOTES));
         }
     }
 
@@ -97,7 +98,8 @@ public final class PromoteMember implements Step {
     private StepState ofVoter(JoinedData.Doubt doubt) {
         return doubt.differs()
                 ? StepState.needed(doubt.text(), List.of("member remove " + newcomer.name()))
-                : StepState.blocked(doubt.text(), Hint.fix("remove that obstacle").thenRepeat());
+                : StepState.blocked(
+                        doubt.text(), Hint.fix("remove that obstacle").thenRepeat());
     }
 
     private Optional<Member> find(EtcdClient client) {

@@ -1,6 +1,5 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.cluster.restart.RestartOrder;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.OnDemandHost;
@@ -15,6 +14,7 @@ import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RestartCause;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.restart.RestartOrder;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.GuardedStep;
 import dev.quorate.kernel.plan.InformedStep;

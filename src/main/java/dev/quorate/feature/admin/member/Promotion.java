@@ -1,15 +1,14 @@
 package dev.quorate.feature.admin.member;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.step.member.JoinedData;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.command.Invocation;
-import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.Connections;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;

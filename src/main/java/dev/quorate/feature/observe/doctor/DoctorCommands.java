@@ -1,7 +1,5 @@
 package dev.quorate.feature.observe.doctor;
 
-import dev.quorate.diagnosis.result.Observation;
-import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
@@ -12,8 +10,10 @@ import dev.quorate.diagnosis.check.CheckOutcome;
 import dev.quorate.diagnosis.check.ExaminedCluster;
 import dev.quorate.diagnosis.collect.AssessmentSource;
 import dev.quorate.diagnosis.evidence.Depth;
+import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.load.SyncTimes;
 import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
@@ -133,7 +133,9 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
         List<Observation> failed = found.diagnosis().unchecked().stream()
                 .filter(Observation::preventsHealthy)
                 .filter(each -> found.condition() == ClusterCondition.UNVERIFIED
-                        || (each.subject() == Observation.Subject.DATA_HASHES && serving.size() > 1 && serving.contains(each.member())))
+                        || (each.subject() == Observation.Subject.DATA_HASHES
+                                && serving.size() > 1
+                                && serving.contains(each.member())))
                 .toList();
         if (!failed.isEmpty()) {
             throw OperatorException.of(

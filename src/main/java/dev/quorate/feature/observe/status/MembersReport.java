@@ -93,7 +93,10 @@ record MembersReport(
             case NONE -> {
                 backups.continuous().forEach(BackupProgress::requireWorking);
                 if (diagnosis.severity() == Severity.BLOCKER) {
-                    throw OperatorException.of(ExitCode.ERROR, diagnosis.condition().text(), diagnosis.next().isEmpty() ? "run recover" : run);
+                    throw OperatorException.of(
+                            ExitCode.ERROR,
+                            diagnosis.condition().text(),
+                            diagnosis.next().isEmpty() ? "run recover" : run);
                 }
             }
         }

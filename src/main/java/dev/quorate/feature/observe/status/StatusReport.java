@@ -1,9 +1,9 @@
 package dev.quorate.feature.observe.status;
 
-import dev.quorate.kernel.finding.Severity;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.finding.Severity;
 import dev.quorate.kernel.output.View;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,17 +1,17 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.adapter.remote.FileAccess;
-import dev.quorate.kernel.plan.StepState;
-import dev.quorate.session.health.MemberState;
-import dev.quorate.cluster.node.RunningCluster;
-import dev.quorate.cluster.node.Node;
-import dev.quorate.testing.TestNode;
-import dev.quorate.testing.GuardTrial;
-import dev.quorate.testing.FakeHost;
-import dev.quorate.testing.FakeCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.testing.FakeCluster;
+import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.GuardTrial;
+import dev.quorate.testing.TestNode;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -100,7 +100,9 @@ class DataComparisonTest {
 
     private static Node peer(int number, int hash) {
         FakeHost host = new FakeHost("etcd" + number)
-                .answeringBeginning("sh -c", "{\"header\":{\"revision\":9},\"hash\":%d,\"compact_revision\":-1}".formatted(hash));
-        return LivingMembers.newcomer(host, host.name(), "https://peer%d:2380".formatted(number), 3, 6).node();
+                .answeringBeginning(
+                        "sh -c", "{\"header\":{\"revision\":9},\"hash\":%d,\"compact_revision\":-1}".formatted(hash));
+        return LivingMembers.newcomer(host, host.name(), "https://peer%d:2380".formatted(number), 3, 6)
+                .node();
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.model.spec.AllowedPeers;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.SafeDefaults;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.Tools;
@@ -53,7 +53,7 @@ class JoinedDataIT {
     @Tag("long")
     void otherValuesGetNoVoteIfThePeerPortAcceptsOnlyMembers(@TempDir Path directory) throws Exception {
         Tools.require("curl");
-        diverge(LocalCluster.of(directory, 1).changed(AllowedPeers::onlyMembers), directory, 1);
+        diverge(LocalCluster.of(directory, 1).changed(spec -> new SafeDefaults(spec).applied()), directory, 1);
 
         assertThatThrownBy(cluster::up).hasStackTraceContaining("etcd2 has other data than the voting members");
 

@@ -1,9 +1,9 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.adapter.etcd.Endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ServiceStatus.State;
@@ -378,7 +378,8 @@ class JoiningTest {
     void aLearnerThatCannotBeComparedGetsNoVote() {
         cluster.startedLearner(4, "etcd4", PEER);
 
-        assertThatThrownBy(promotion(cluster)::apply).hasMessageContainingAll("cannot be compared", "remains a learner");
+        assertThatThrownBy(promotion(cluster)::apply)
+                .hasMessageContainingAll("cannot be compared", "remains a learner");
 
         assertThat(cluster.changes()).isEmpty();
     }
@@ -397,7 +398,10 @@ class JoiningTest {
         host.withService("etcd", State.RUNNING);
         cluster.member(4, "etcd4", PEER, "http://e4");
 
-        assertThat(promotion(cluster).inspect()).isInstanceOf(StepState.Blocked.class).asString().contains("not known whether etcd4 has the same data");
+        assertThat(promotion(cluster).inspect())
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("not known whether etcd4 has the same data");
     }
 
     private static FakeCluster responding(FakeCluster members) {

@@ -1,7 +1,5 @@
 package dev.quorate.feature.admin.member;
 
-import java.lang.reflect.Proxy;
-import dev.quorate.kernel.command.Invocation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,7 +8,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.PeerUrls;
 import dev.quorate.adapter.etcd.ResponseHeader;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.Connections;
 import dev.quorate.session.ContextStore;
@@ -20,6 +18,7 @@ import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.Lines;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -113,7 +112,8 @@ class VoteGuardTest {
     void refusesALearnerWhoseDataCannotBeCompared() {
         cluster.answering("m3", 3, 1, 9);
 
-        assertThatThrownBy(() -> new Promotion(connections(), 4, false).check(line())).hasMessageContaining("cannot be compared");
+        assertThatThrownBy(() -> new Promotion(connections(), 4, false).check(line()))
+                .hasMessageContaining("cannot be compared");
     }
 
     @Test
@@ -122,7 +122,8 @@ class VoteGuardTest {
         var promotion = new Promotion(connections(), 4, false);
         promotion.check(line());
 
-        assertThatThrownBy(() -> promotion.compare(line(), () -> cluster.membership().remove(4)))
+        assertThatThrownBy(() ->
+                        promotion.compare(line(), () -> cluster.membership().remove(4)))
                 .hasMessageContaining("its data differs from that of the other members, so it was removed");
         assertThat(cluster.changes()).containsExactly("remove 4");
     }
@@ -131,12 +132,13 @@ class VoteGuardTest {
     void countsTheVotesAgainAfterTheQuestion() {
         cluster.answering("m3", 3, 1, 9);
         FakeInvocation real = line().atTerminal().typing("etcd2");
-        var slow = (Invocation) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Invocation.class}, (_, call, arguments) -> {
-            if (!real.notes().isEmpty()) {
-                cluster.answering("m3", 3, 0, 9);
-            }
-            return call.invoke(real, arguments);
-        });
+        var slow = (Invocation) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Invocation.class}, (_, call, arguments) -> {
+                    if (!real.notes().isEmpty()) {
+                        cluster.answering("m3", 3, 0, 9);
+                    }
+                    return call.invoke(real, arguments);
+                });
 
         assertThatThrownBy(() -> guard().beforeRemoving(slow, 2)).hasMessageContaining("no quorum without this member");
     }

@@ -85,7 +85,8 @@ record AllDiagnoses(Path home) {
         assertThat(Answer.of(json(doctor))).as("doctor").isEqualTo(exact);
         assertThat(doctor.status())
                 .as(doctor.output())
-                .isEqualTo(exact.severity().equals("blocker") || exact.condition().equals("unverified") ? 1 : 0);
+                .isEqualTo(
+                        exact.severity().equals("blocker") || exact.condition().equals("unverified") ? 1 : 0);
     }
 
     private void checkPrompt(Answer status) {

@@ -155,11 +155,13 @@ class RecoverIT {
         assertThat(started.status()).isEqualTo(1);
         assertThat(started.error()).anyMatch(line -> line.contains("Quorate has stopped etcd2"));
         assertThat(cluster.host("etcd2").services().status("etcd").alive()).isFalse();
-        assertThat(program().runScript("cluster up --start-only --yes").status()).isEqualTo(1);
+        assertThat(program().runScript("cluster up --start-only --yes").status())
+                .isEqualTo(1);
         Program.Result status = program().runScript("status");
         assertThat(status.output()).contains("blocker: a member has damaged data");
         assertThat(status.status()).isEqualTo(1);
-        assertThat(program().runScript("recover member etcd1 --yes").errorText()).contains("fewer than 2 members reported a hash");
+        assertThat(program().runScript("recover member etcd1 --yes").errorText())
+                .contains("fewer than 2 members reported a hash");
         program().scriptSucceeds(advice("a member has damaged data") + " --yes");
 
         assertThat(program().scriptSucceeds("recover; get kept").output()).contains(VALUE);
