@@ -73,7 +73,7 @@ public record DataComparison(MemberHashes hashes, List<MemberState> members, Opt
                 .map(HashKv::compactRevision)
                 .toList();
         long common = compactions.stream()
-                .max(Comparator.comparing(each -> Collections.frequency(compactions, each)))
+                .max(Comparator.comparingInt(each -> Collections.frequency(compactions, each)))
                 .orElse(0L);
         Map<Endpoint, Integer> hashes = new LinkedHashMap<>();
         List<MemberState> members = new ArrayList<>();
