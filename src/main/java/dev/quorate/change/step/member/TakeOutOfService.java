@@ -29,11 +29,6 @@ import java.util.Optional;
  */
 public record TakeOutOfService(Node node, RunningCluster majority, int needed) implements GuardedStep {
 
-    private static final String NOTE = """
-            The data of this member differs from that of the majority, so Quorate has stopped it and renamed its database to %s.
-            This file keeps etcd from starting. To rebuild the member, run: quorate recover member %s
-            """;
-
     /** Refuses the start of a member that this step has stopped. */
     static Optional<StepState.Blocked> refusalOfStart(Node node) throws InterruptedException {
         boolean noted = node.files().exists(kept(node))
@@ -66,7 +61,10 @@ public record TakeOutOfService(Node node, RunningCluster majority, int needed) i
     @Override
     public void apply() throws InterruptedException {
         StopMember.regardlessOfQuorum(node).stopAfter(new StopGuard(majority, this::count).check());
-        byte[] note = NOTE.formatted(kept(node).getFileName(), node.name()).getBytes(StandardCharsets.UTF_8);
+        byte[] note = """
+            The data of this member differs from that of the majority, so Quorate has stopped it and renamed its database to %s.
+            This file keeps etcd from starting. To rebuild the member, run: quorate recover member %s
+            """.formatted(kept(node).getFileName(), node.name()).getBytes(StandardCharsets.UTF_8);
         node.host()
                 .changeFiles(List.of(
                         new FileChange.Rename(node.database(), kept(node)),
