@@ -39,7 +39,7 @@ public final class EvidenceView implements TableView {
 
     /** The fields, with or without their record, that have names, addresses or checksums. */
     private static final Pattern NAMES = Pattern.compile(
-            "Endpoint\\.text|UnknownCluster\\.(flags|connection)|EvidenceSubject\\.options|(Account|Owner)\\.group|Attribute\\.\\w+|AlternativeName\\.value|ScheduleStatus\\.directory"
+            "Endpoint\\.text|UnfinishedRecovery\\.line|Commands\\.\\w+|UnknownCluster\\.(flags|connection)|EvidenceSubject\\.options|(Account|Owner)\\.group|Attribute\\.\\w+|AlternativeName\\.value|ScheduleStatus\\.directory"
                     + "|\\w+\\.(name|alias|cluster|members?|hosts?|address(es)?|from|to|\\w*[uU]rls|\\w*[nN]ames|zone|users?|jump|by|console|plan"
                     + "|roles|clients|peers|metrics|labels|sizes|version|namespace|context|container|helperImage|uid|unit|after|ciphers"
                     + "|serial|sha256|subject|commonName|node|nodeFile|nodeCertificate|nodeKey|certificateFile|keyFile|file|source|setting|extra)");
@@ -94,7 +94,7 @@ public final class EvidenceView implements TableView {
     }
 
     private String name(String text) {
-        String shown = HarmlessText.isName(text) ? text : HarmlessText.OF_NAMES.of(text);
+        String shown = text.matches("\\S*") && HarmlessText.isName(text) ? text : HarmlessText.OF_NAMES.of(text);
         names.add(shown);
         return shown;
     }
