@@ -47,10 +47,6 @@ public record AllowedPeers(List<String> commonNames, List<String> hostNames) {
                 .findFirst();
     }
 
-    public static ClusterSpec onlyMembers(ClusterSpec spec) {
-        return new SafeDefaults(spec).applied();
-    }
-
     /** A new cluster, with flags if its etcd cannot read the rule from a file. */
     public static ClusterSpec configurable(ClusterSpec spec) {
         ConfigurationSpec configuration = spec.configuration();
