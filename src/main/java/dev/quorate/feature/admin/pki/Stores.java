@@ -11,6 +11,7 @@ import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.kernel.command.Values;
+import dev.quorate.model.pki.IndexEntry;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterCertificates;
@@ -116,7 +117,7 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
     /** A PKI that is not empty. If there is none, this is an error, as an empty list would look like a valid result. */
     PkiStore existing(Values values) {
         PkiStore store = of(values);
-        if (store.entries().isEmpty()) {
+        if (store.entries().stream().allMatch(entry -> entry.is(IndexEntry.Event.REVOKED))) {
             withAuthority(values);
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
