@@ -43,14 +43,18 @@ final class StoreChecks {
     Checks<List<IssuedCertificate>> ofAll() {
         return Checks.of(
                 (certificates, findings) -> authority(findings),
-                (certificates, findings) -> certificates.forEach(each -> ofOne().check(each, findings)),
+                (certificates, findings) ->
+                        certificates.forEach(each -> ofOne(each).check(each, findings)),
                 this::sharedKeys,
                 this::installations,
                 (certificates, findings) -> clock(findings));
     }
 
-    private Checks<IssuedCertificate> ofOne() {
-        return Checks.of(this::certificate, this::chain, this::key, this::revocation);
+    /** A revoked certificate is not meant to work, so its dates and its CA do not matter. */
+    private Checks<IssuedCertificate> ofOne(IssuedCertificate issued) {
+        return revoked.contains(issued.certificate().serialText())
+                ? Checks.of(this::revocation)
+                : Checks.of(this::certificate, this::chain, this::key);
     }
 
     private void certificate(IssuedCertificate issued, Findings findings) {
@@ -60,11 +64,9 @@ final class StoreChecks {
     }
 
     private void revocation(IssuedCertificate issued, Findings findings) {
-        if (revoked.contains(issued.certificate().serialText())) {
-            findings.warning(
-                    issued.name() + " is revoked",
-                    "renew the certificate with a new key: pki renew --new-key " + issued.name());
-        }
+        findings.warning(
+                issued.name() + " is revoked",
+                "renew the certificate with a new key: pki renew --new-key " + issued.name());
     }
 
     private void authority(Findings findings) {

@@ -260,6 +260,18 @@ class PkiInHasteTest {
     }
 
     @Test
+    void aRevokedCertificateOfAnEarlierCaDoesNotFailTheLint() {
+        console.run("pki", "init");
+        console.run("pki", "issue", "root", "--profile", "client");
+        console.run("pki", "revoke", "root");
+        console.run("pki", "init", "--replace");
+
+        assertThat(console.run("pki", "lint").written())
+                .contains("root is revoked")
+                .doesNotContain("blocker");
+    }
+
+    @Test
     void aRevokedCertificateIsCalledSoWhereverOneLooks() {
         console.run("pki", "init");
         console.run("pki", "issue", "root", "--profile", "client");
