@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -33,10 +32,6 @@ public final class IdentityGate implements StepGate, PlanListener {
 
     private final OperationContext cluster;
     private final Set<NodeSpec> identified = ConcurrentHashMap.newKeySet();
-
-    public IdentityGate(OperationContext cluster, Consumer<String> unused) {
-        this(cluster);
-    }
 
     public IdentityGate(OperationContext cluster) {
         this.cluster = cluster;

@@ -134,6 +134,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
                         () -> UnitHook.refusalOfErasure(node),
                         () -> node.files().exists(node.data()),
                         new LogGuard(node)::refusalIfMissing,
+                        () -> TakeOutOfService.refusalOfStart(node),
                         new StartGuard(node)::exists));
     }
 
@@ -151,6 +152,10 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         Optional<StepState.Blocked> withoutLog = new LogGuard(node).refusalIfMissing();
         if (withoutLog.isPresent() || cluster.isEmpty()) {
             return withoutLog;
+        }
+        Optional<StepState.Blocked> differs = TakeOutOfService.refusalOfStart(node);
+        if (differs.isPresent()) {
+            return differs;
         }
         Optional<StepState.Blocked> byHost = node.runtime().isolation().refusalOfStart(node);
         if (byHost.isPresent()) {

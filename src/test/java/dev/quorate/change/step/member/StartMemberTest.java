@@ -8,6 +8,7 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
@@ -60,6 +61,15 @@ class StartMemberTest {
                             StepState.Blocked.class,
                             blocked -> assertThat(blocked.reason()).contains("data of etcd1", "cannot read the log"));
         }
+    }
+
+    @Test
+    void doesNotStartAMemberThatWasTakenOutOfService() throws Exception {
+        var trial = new GuardTrial();
+        Node node = trial.node();
+        trial.machine().withFile(node.database().resolveSibling("db.differs"), "keys", FileAccess.PRIVATE);
+
+        assertThat(new StartMember(node, stopped(node)).inspect()).asString().contains("its data differs");
     }
 
     @Test
