@@ -8,6 +8,7 @@ import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,11 @@ final class HandMadeCluster {
 
     /** After a snapshot, etcd keeps 5,000 entries of its log. */
     private static final int LONG_LOG = 5_100;
+
+    private static final Duration SINCE = Duration.ofDays(-1);
+
+    /** Late enough that nothing warns of it. */
+    private static final Duration UNTIL = Duration.ofDays(700);
 
     private static final String UNIT = """
             [Unit]
@@ -46,7 +52,7 @@ final class HandMadeCluster {
     private final TestHosts hosts;
     private final Story.Cluster kind;
     private final MadeCertificate authority =
-            MadeCertificate.named("etcd-ca").authority().make();
+            MadeCertificate.named("etcd-ca").valid(SINCE, UNTIL).authority().make();
     private final Path client;
     private final List<String> keys = new ArrayList<>();
     private boolean login;
@@ -96,7 +102,7 @@ final class HandMadeCluster {
     }
 
     private void certify(MadeCertificate.Builder subject, Path directory) {
-        MadeCertificate made = subject.by(authority).make();
+        MadeCertificate made = subject.valid(SINCE, UNTIL).by(authority).make();
         authority.write(directory.resolve("ca.pem"));
         made.write(directory.resolve("cert.pem"));
         made.writeKey(directory.resolve("key.pem"));

@@ -138,15 +138,15 @@ final class Trial {
         return service;
     }
 
-    /** The first alternative that has only commands. After a failed step, the operator gives up. */
+    /** The first alternative that has only commands. After a failed step, the operator gives up, unless a login was missing. */
     private List<String> advice(Session session) {
-        if (session.failure().isPresent() || session.status() == Session.TIMED_OUT) {
-            return List.of();
-        }
         if (story.cluster().login()
                 && !session.command().contains("--user")
-                && session.screen().contains("--user root")) {
+                && session.screen().contains("--user")) {
             return List.of(session.command() + " --user root");
+        }
+        if (session.failure().isPresent() || session.status() == Session.TIMED_OUT) {
+            return List.of();
         }
         return session.options().stream()
                 .filter(steps -> steps.stream().allMatch(Step::canBeTyped))

@@ -10,7 +10,7 @@
  * {@link Operator} has an empty state directory, types {@code recover --hosts ADDRESS --repair} at a terminal, agrees to every
  * plan, and answers truthfully. If the cluster is not whole then, the operator types the first alternative of the advice that
  * consists only of complete commands without a precondition, and the line again, for up to three rounds. A printed {@code recover}
- * becomes the new line, and {@code --user root} is added when the screen mentions it. Manual steps are never taken.
+ * becomes the new line, and {@code --user root} is added when the screen asks for a user. Manual steps are never taken.
  *
  * <h2>Repaired</h2>
  *
