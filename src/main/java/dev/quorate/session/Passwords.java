@@ -3,7 +3,6 @@ package dev.quorate.session;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
-import dev.quorate.session.passphrase.SecretFile;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

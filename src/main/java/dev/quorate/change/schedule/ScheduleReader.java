@@ -9,7 +9,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.TextFile;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.format.snapshot.SnapshotFaults;
-import dev.quorate.session.passphrase.SecretFile;
+import dev.quorate.session.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

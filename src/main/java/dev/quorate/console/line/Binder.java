@@ -144,8 +144,7 @@ public record Binder(CommandCatalog catalog) {
                 scan.wordsAfterDashes(),
                 pipeline(line),
                 Optional.empty());
-        ShellOperators.refuseInWord(parsed);
-        checkFilters(parsed);
+        checkOperators(parsed);
         checkVariables(parsed);
         return parsed;
     }
@@ -165,8 +164,9 @@ public record Binder(CommandCatalog catalog) {
         return settings.with(SettingName.CONTEXT, name.text());
     }
 
-    /** Refuses filters if the command changes something. What depends on variables is checked when the line runs. */
-    private static void checkFilters(ParsedCommand parsed) throws BindException {
+    /** Refuses an operator inside an argument, and filters if the command changes something. What depends on variables is checked when the line runs. */
+    private static void checkOperators(ParsedCommand parsed) throws BindException {
+        ShellOperators.refuseInWord(parsed);
         Optional<LinePart> filter = parsed.source().parts().stream()
                 .filter(part -> part.kind() == LinePart.Kind.FILTER)
                 .findFirst();

@@ -7,6 +7,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.pki.PkiStore;
+import dev.quorate.session.SecretFile;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;

@@ -4,6 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Values;
+import dev.quorate.session.SecretFile;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.quorate.session.passphrase;
+package dev.quorate.session;
 
 import dev.quorate.adapter.x509.Passphrase;
 import dev.quorate.base.environment.NamedFile;
@@ -29,7 +29,7 @@ public final class SecretFile {
     }
 
     /** The passphrase in {@code path}. It also opens the keys that release 1.1 has encrypted with the undecoded bytes of that file. */
-    static Passphrase passphrase(Path path) {
+    public static Passphrase passphrase(Path path) {
         byte[] bytes = start("passphrase", path);
         String undecoded = line(new String(bytes, StandardCharsets.UTF_8));
         return Passphrase.orEarlier(() -> decoded("passphrase", path, bytes), undecoded.toCharArray());

@@ -1,4 +1,4 @@
-package dev.quorate.session.passphrase;
+package dev.quorate.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
