@@ -68,7 +68,7 @@ record CertificateCommands(
             Supplier<KubeadmPki> kubeadm,
             Pending.Work<CertificatesOnHosts> certificates,
             Supplier<MountedCertificates> mounted,
-            RevocationCommands.Runner revocations) {}
+            Revocations.Runner revocations) {}
 
     @Override
     public List<CommandSpec> commands() {
