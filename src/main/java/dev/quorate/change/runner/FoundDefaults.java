@@ -5,9 +5,13 @@ import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.model.nodeconfig.ConfigurationReader;
+import dev.quorate.model.nodeconfig.FoundSettings;
+import dev.quorate.model.nodeconfig.MemberTexts;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.SafeDefaults;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,12 +36,16 @@ final class FoundDefaults {
 
     private static Optional<NodeSettings> written(NodeLayout layout) throws InterruptedException {
         try {
-            return layout.host().files().exists(layout.node().configuration().file())
-                    ? layout.runtime()
-                            .definitions()
-                            .texts(layout)
-                            .map(texts -> texts.settings(Optional.empty()).settings())
-                    : Optional.empty();
+            Path file = layout.node().configuration().file();
+            Optional<String> own = layout.host().files().presentText(file);
+            if (own.isEmpty()) {
+                return Optional.empty();
+            }
+            Optional<MemberTexts> texts = layout.runtime().definitions().texts(layout);
+            FoundSettings found = texts.isPresent()
+                    ? texts.get().settings(Optional.empty())
+                    : new ConfigurationReader(_ -> Optional.empty()).read(file.toString(), own.get());
+            return Optional.of(found.settings());
         } catch (OperatorException e) {
             Tolerated.failure("read the settings of " + layout.name(), e);
             return Optional.empty();
