@@ -161,7 +161,7 @@ class RecoverIT {
         assertThat(status.output()).contains("blocker: a member has damaged data");
         assertThat(status.status()).isEqualTo(1);
         assertThat(program().runScript("recover member etcd1 --yes").errorText())
-                .contains("fewer than 2 members reported a hash");
+                .contains("no quorum without this member");
         program().scriptSucceeds(advice("a member has damaged data") + " --yes");
 
         assertThat(program().scriptSucceeds("recover; get kept").output()).contains(VALUE);
