@@ -91,7 +91,7 @@ abstract class MemberRules {
                 .as("a file that somebody else wrote keeps its owner, mode and label, and a copy of it is saved")
                 .isSubsetOf("""
                         AdoptedFile ChangeRecords CopyLogin CopyRevocationList DataSalvage DistributeCertificates ForcedUnitStart HostRestoreTools HostStorage InstallBackupAgent
-                        KeepRecord LinkBinaries MemberSources PartialSalvage ReconnectBackups RecordCopies RecoveryMeans ReplacedManifest RestoreInput SecondCluster
+                        KeepRecord LinkBinaries MemberSources PartialSalvage ReconnectBackups RecordCopies RecoveryMeans ReplacedManifest RestoreInput Revocation SecondCluster
                         ServiceFiles StagedData TakeOutOfService TrialRun UpdateClusterFile WantedFile
                         """.split("\\s+"));
     }
