@@ -64,6 +64,13 @@ record ClientRoutes(RouteSearch finder, List<Endpoint> endpoints, boolean always
     }
 
     @Override
+    public Optional<InetSocketAddress> entranceFromHost(Endpoint endpoint) {
+        return routes().members()
+                .at(endpoint)
+                .map(member -> routes().throughHost(member, endpoint).entrance());
+    }
+
+    @Override
     public void logIn(List<Endpoint> wanted) throws InterruptedException {
         if (!always && routes().record().isEmpty()) {
             return;
