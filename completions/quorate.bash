@@ -96,14 +96,14 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--rev=live' '--at=' '*=live')
         ;;
     'kv revert')
-        flags=(--prefix --rev --at --last --undo-file)
+        flags=(--prefix --rev --at --last --undo-file --permanent)
         kinds=('--rev=live' '--at=' '--undo-file=file' '1=live')
         ;;
     'kv export')
         kinds=('1=live' '2=file')
         ;;
     'kv import')
-        flags=(--prefix --delete)
+        flags=(--prefix --delete --permanent)
         kinds=('--prefix=live' '1=file')
         ;;
     'kv edit')
@@ -157,7 +157,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--etcd-prefix=live')
         ;;
     'kube restore')
-        flags=(--namespace --rev --at --snapshot --overwrite --etcd-prefix --sudo-password-file --sudo-password-env)
+        flags=(--namespace --rev --at --snapshot --overwrite --controllers-restarted --etcd-prefix --sudo-password-file --sudo-password-env)
         kinds=('--namespace=live' '-n=live' '--rev=live' '--at=' '--snapshot=live' '--etcd-prefix=live' '--sudo-password-file=file' '--sudo-password-env=' '1=live' '2=live')
         ;;
     'kube restart')
@@ -365,7 +365,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     doctor)
         flags=(--period --no-hosts --measure-disk --mute --sudo-password-file --sudo-password-env)
-        kinds=('--period=' '--mute=:degraded damaged-member partly-hidden member-tls-failed serves-on-full-disk writes-hang writes-slow no-space disk-full corrupt locked-out certificates-expired certificates-rejected network-split mixed-versions slow-disk overloaded misconfigured cannot-start moved leaderless stopped rolled-back no-quorum login-needs-quorum quorum-lost all-damaged data-lost older-data replaced-data disk-missing split recovering not-created never-formed not-adopted removed new-cluster unreadable not-permitted unanswered tls-failed unknown almost-full clock-wrong force-new-cluster-flag votes-differ joining at-risk peer-unreachable client-port-closed unverified load client-paths quorum-margin cluster-id member-list unstarted-member wildcard-client-url learner even-voters not-ready raft-lag unfinished-operation settings quota database-growth fragmentation history no-backup backup-age continuous-backup v2-keys snapshot-schedule unused-leases certificate-expiry refused-clients patroni-paused patroni-version client-no-tls peer-no-tls client-as-peer known-bug downgrade metrics-unreadable slow-fsync slow-commit slow-peer slow-requests failed-proposals failed-requests peer-send-failures leader-changes auth-revision open-files host-unreachable disk-space host-clock stray-files temporary-storage container-volume empty-start repair drift measured-disk' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
+        kinds=('--period=' '--mute=:degraded damaged-member partly-hidden member-tls-failed serves-on-full-disk writes-hang writes-slow no-space disk-full corrupt locked-out certificates-expired certificates-rejected network-split mixed-versions slow-disk overloaded misconfigured cannot-start moved leaderless stopped rolled-back no-quorum login-needs-quorum quorum-lost all-damaged data-lost older-data replaced-data disk-missing split recovering not-created never-formed not-adopted removed new-cluster unreadable not-permitted unanswered tls-failed unknown almost-full clock-wrong force-new-cluster-flag votes-differ joining at-risk peer-unreachable client-port-closed unverified load client-paths quorum-margin cluster-id member-list unstarted-member wildcard-client-url learner even-voters not-ready raft-lag unfinished-operation settings quota database-growth fragmentation history no-backup backup-age continuous-backup v2-keys snapshot-schedule unused-leases certificate-expiry refused-clients patroni-paused patroni-version client-no-tls peer-no-tls client-as-peer known-bug downgrade metrics-unreadable slow-fsync slow-commit slow-peer slow-requests failed-proposals failed-requests peer-send-failures leader-changes auth-revision open-files host-unreachable disk-space host-clock stray-files temporary-storage container-volume no-corruption-check no-revocation-list empty-start repair drift measured-disk' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     top)
         flags=(--batch --count --interval)
@@ -466,7 +466,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--prefix=' '1=live' '2=live')
         ;;
     'snapshot put-back')
-        flags=(--prefix --at --rev)
+        flags=(--prefix --at --rev --permanent)
         kinds=('--at=' '--rev=' '1=live' '2=live')
         ;;
     'snapshot list')
@@ -575,12 +575,12 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory')
         ;;
     'pki revoke')
-        flags=(--directory --reason --list-days --passphrase-file --passphrase-env)
-        kinds=('--directory=directory' '--reason=:unspecified key-compromise affiliation-changed superseded cessation-of-operation' '--list-days=' '--passphrase-file=file' '--passphrase-env=' '1=live')
+        flags=(--directory --earlier --reason --list-days --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
+        kinds=('--directory=directory' '--reason=:unspecified key-compromise affiliation-changed superseded cessation-of-operation' '--list-days=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'pki crl')
-        flags=(--directory --list-days --passphrase-file --passphrase-env)
-        kinds=('--directory=directory' '--list-days=' '--passphrase-file=file' '--passphrase-env=')
+        flags=(--directory --list-days --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env)
+        kinds=('--directory=directory' '--list-days=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=')
         ;;
     'pki issue')
         flags=(--directory --file --profile --gateway --policy --from --section --san --subject --key-type --key-encoding --days --certificate-file --key-file --key-usage --extended-key-usage --crl-url --issuer-url --ocsp-url --digest --passphrase-file --passphrase-env --mode --member --loopback --extra-san --client)

@@ -39,6 +39,7 @@ import dev.quorate.console.run.ShellEscape;
 import dev.quorate.console.run.SilentDryRuns;
 import dev.quorate.console.script.CommandChecker;
 import dev.quorate.console.script.PromptStatements;
+import dev.quorate.console.script.RecordedCluster;
 import dev.quorate.console.script.ScriptCommands;
 import dev.quorate.console.script.ScriptReader;
 import dev.quorate.console.script.ScriptRunner;
@@ -99,7 +100,7 @@ final class ConsoleWiring {
         this.shared = shared;
         this.questions = questions;
         this.features = features.with(
-                text -> new BindingParser(binder()).parse(text),
+                new BindingParser(this::binder),
                 (commands, timeout) -> new SilentDryRuns(
                                 binder(), shared.resolver(), shared.sessions(), shared.protection())
                         .of(commands, timeout),
@@ -228,7 +229,13 @@ final class ConsoleWiring {
 
     ScriptRunner scriptRunner() {
         return new ScriptRunner(
-                executor(), scriptLines(), conditions.get(), shared.sessions(), shared.resolver(), safeText.get());
+                executor(),
+                scriptLines(),
+                conditions.get(),
+                shared.sessions(),
+                shared.resolver(),
+                safeText.get(),
+                () -> RecordedCluster.askId(shared.connections()::client));
     }
 
     InteractiveConsole interactive() {

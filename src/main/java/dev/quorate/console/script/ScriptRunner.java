@@ -2,7 +2,6 @@ package dev.quorate.console.script;
 
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.condition.Conditions;
-import dev.quorate.console.condition.SessionFacts;
 import dev.quorate.console.line.SafeText;
 import dev.quorate.console.line.ScriptFlags;
 import dev.quorate.console.run.CommandExecutor;
@@ -31,25 +30,6 @@ public record ScriptRunner(
         SessionResolver resolver,
         SafeText text,
         Supplier<Optional<Long>> clusterId) {
-
-    public ScriptRunner(
-            CommandExecutor executor,
-            CommandChecker lines,
-            Conditions conditions,
-            Sessions sessions,
-            SessionResolver resolver,
-            SafeText text) {
-        this(
-                executor,
-                lines,
-                conditions,
-                sessions,
-                resolver,
-                text,
-                () -> conditions.facts() instanceof SessionFacts facts
-                        ? RecordedCluster.askId(facts.connections()::client)
-                        : Optional.empty());
-    }
 
     /**
      * @param keepGoing continues after a failed line; the script still fails at the end

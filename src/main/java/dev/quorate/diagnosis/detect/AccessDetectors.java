@@ -97,7 +97,6 @@ final class AccessDetectors {
         return rest.precededBy(renewal);
     }
 
-    /** The members serve when they are asked from their own hosts. */
     static Optional<Problem> handshake(ClusterEvidence evidence, ClusterState state) {
         return evidence.client()
                 .failedHandshake()
