@@ -74,7 +74,7 @@ class AdviceForEveryRuntimeTest {
     private static final Pattern UNREACHABLE = Pattern.compile(String.join(
             "|",
             // They are about a host that is reached by SSH, or about a PKI that Quorate keeps.
-            "adapter/(remote|x509)/.*|model/pki/.*|.*/(AuthorityExport|Contradictions|HostKeyRule|StoreChecks)",
+            "adapter/(remote|x509)/.*|model/pki/.*|.*/(AuthorityExport|Contradictions|HostKeyRule|RevokedCertificates|StoreChecks)",
             // They are stored in a snapshot, which may be restored anywhere, and name the runbook for the other
             // runtimes.
             "format/salvage/(OtherLoss|PartialAccess)",
@@ -82,7 +82,7 @@ class AdviceForEveryRuntimeTest {
             ".*/(EarlierChanges|SharedOperations)",
             // They are part of the command that they name, or of one that is refused with it.
             "feature/practice/drill/.*|feature/admin/cluster/upgrade/.*|change/schedule/.*",
-            ".*/(ApiServerPause|RotateAuthority|BackupAgentChange|BackupReinstaller|CheckInPlace|CheckServed|ClusterCommands|ClusterDown|KnownBackups|LostHosts|MigrateCommands|RecoverCertificates|ChangeAbort|ScheduleChange|ScheduleStatus|SchedulesView|ShrinkCluster|TrustOldAuthority|UnfinishedOperations)",
+            ".*/(ApiServerPause|RotateAuthority|RotationKeys|BackupAgentChange|BackupReinstaller|CheckInPlace|CheckServed|ClusterCommands|ClusterDown|KnownBackups|LostHosts|MigrateCommands|RecoverCertificates|ChangeAbort|ScheduleChange|ScheduleStatus|SchedulesView|ShrinkCluster|TrustOldAuthority|UnfinishedOperations)",
             // They ask the runtime first.
             "change/runtime/.*|.*/(GuardCluster|ManualStart|Recovery|RemovedMember|TlsRequirements)"));
 

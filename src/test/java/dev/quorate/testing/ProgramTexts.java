@@ -43,7 +43,7 @@ public final class ProgramTexts {
                 new Literals().scan(source, text -> add(texts, file, text.replaceAll("%(\\d\\$)?[sdx]", FILLED)));
             }
         }
-        for (Path file : files("resources", ".*\\.(txt|yaml)")) {
+        for (Path file : files("resources", "(?!.*harmless-words).*\\.(txt|yaml)")) {
             add(texts, file, Files.readString(file).replaceAll("\\{\\d}", FILLED));
         }
         for (Path script : files("resources", ".*/scripts/.*\\.sh")) {

@@ -83,7 +83,7 @@ record RevisionEstimate(Instant time, RevisionBounds last, long highest) {
                 ExitCode.MISSING,
                 "cannot tell whether %s written before or after %s%s".formatted(undated, PointInTime.text(time), more),
                 ("instead of --at, use --rev with the last revision to keep, from %d (this machine saw it at %s) to %d;"
-                                + " to record the times of future revisions, run snapshot follow")
+                                + " 'snapshot follow' records the times of future revisions")
                         .formatted(revision(), PointInTime.text(last.from()), highest));
     }
 }

@@ -35,7 +35,7 @@ final class ChangeLock implements StepGate, AutoCloseable {
     /** With the time that a last renewal may be under way, the lock of a dead console ends within 30 s. */
     static final Duration LEASE = Duration.ofSeconds(25);
 
-    private static final String REACH = "restore the access to at least one host ('host facts' tests it)";
+    private static final String REACH = "restore the access to at least one host";
     private static final int RENEWALS_PER_LEASE = 5;
     private static final ParallelWork HOSTS = new ParallelWork(16);
 

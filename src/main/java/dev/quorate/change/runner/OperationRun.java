@@ -209,9 +209,7 @@ final class OperationRun implements AutoCloseable {
 
     private PlanReport runPlan(OperationContext context) {
         Plan plan = OperationPreview.plan(operation, context);
-        if (plan.stages().stream()
-                .flatMap(stage -> stage.steps().stream())
-                .anyMatch(step -> step.unwrapped() instanceof RemoveMember)) {
+        if (removesMember(plan)) {
             held.requireLock();
         }
         PlanListener listener = audit.get().and(operator.listener());
@@ -248,6 +246,12 @@ final class OperationRun implements AutoCloseable {
             applied.afterFailure();
             throw failure;
         }
+    }
+
+    private static boolean removesMember(Plan plan) {
+        return plan.stages().stream()
+                .flatMap(stage -> stage.steps().stream())
+                .anyMatch(step -> step.unwrapped() instanceof RemoveMember);
     }
 
     /** Runs a step that no plan can foresee. */

@@ -76,7 +76,7 @@ public final class LegacySpellings {
     private static final Map<String, String> ADVICE = Map.ofEntries(
             Map.entry(
                     "mk",
-                    "to create a key only if it does not exist, run txn --compare 'create(\"KEY\") = \"0\"' --then 'put KEY VALUE'; put KEY VALUE also overwrites"),
+                    "to create a key only if it does not exist, use: txn --compare 'create(\"KEY\") = \"0\"' --then 'put KEY VALUE'; put KEY VALUE also overwrites"),
             Map.entry("rm", DELETE),
             Map.entry("delete", DELETE),
             Map.entry("mkdir", "etcd has no directories; create the keys directly with put"),

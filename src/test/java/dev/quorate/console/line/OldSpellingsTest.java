@@ -47,7 +47,7 @@ class OldSpellingsTest {
             value = {
                 "rm a b          | to delete a key, run del KEY; with two keys, del deletes the range between them",
                 "delete k        | to delete a key, run del KEY; with two keys, del deletes the range between them",
-                "mk k v          | to create a key only if it does not exist, run txn --compare 'create(\"KEY\") = \"0\"' --then 'put KEY VALUE'; put KEY VALUE also overwrites",
+                "mk k v          | to create a key only if it does not exist, use: txn --compare 'create(\"KEY\") = \"0\"' --then 'put KEY VALUE'; put KEY VALUE also overwrites",
                 "mkdir /a        | etcd has no directories; create the keys directly with put",
                 "rmdir /a        | etcd has no directories; to delete all keys with a prefix, run del"
                         + " PREFIX --prefix",

@@ -68,6 +68,11 @@ public record DataComparison(MemberHashes hashes, List<MemberState> members, Opt
         if (revisions.size() > 1) {
             answers = ask(client, nodes, revision);
         }
+        return ofAnswers(nodes, answers, revision);
+    }
+
+    /** Only hashes with the same compaction can be compared, so the most common one counts. */
+    private static DataComparison ofAnswers(List<Node> nodes, List<Optional<HashKv>> answers, long revision) {
         List<Long> compactions = answers.stream()
                 .flatMap(Optional::stream)
                 .map(HashKv::compactRevision)

@@ -97,8 +97,8 @@ public enum OwnWrites {
             return Optional.of(new StepState.Blocked(
                     "%s may have writes that the majority lacks, and its data cannot be read: %s"
                             .formatted(leaving.name(), e.failure().what()),
-                    "make the member's files readable on its host; to rebuild it without this check, run 'recover member %s %s --%s'"
-                            .formatted(ShellCommand.quote(leaving.name()), cluster, FLAG)));
+                    "make the member's files readable on its host; to rebuild it without this check, run 'recover member %s %s --discard-writes'"
+                            .formatted(ShellCommand.quote(leaving.name()), cluster)));
         }
         ResponseHeader leader =
                 state.leader().flatMap(MemberState::status).orElseThrow().header();

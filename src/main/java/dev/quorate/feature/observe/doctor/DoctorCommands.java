@@ -128,15 +128,19 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
     }
 
     /** A member that does not serve has its own finding. Another warning must not hide that the others were not compared. */
-    private static void requireVerified(Assessment found) {
+    private static List<Observation> failedChecks(Assessment found) {
         List<String> serving = found.evidence().names(MemberCondition.SERVES);
-        List<Observation> failed = found.diagnosis().unchecked().stream()
+        return found.diagnosis().unchecked().stream()
                 .filter(Observation::preventsHealthy)
                 .filter(each -> found.condition() == ClusterCondition.UNVERIFIED
                         || (each.subject() == Observation.Subject.DATA_HASHES
                                 && serving.size() > 1
                                 && serving.contains(each.member())))
                 .toList();
+    }
+
+    private static void requireVerified(Assessment found) {
+        List<Observation> failed = failedChecks(found);
         if (!failed.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.ERROR,
