@@ -75,6 +75,11 @@ public final class LogReason {
     private static final Pattern NOT_CHECKED = Pattern.compile(
             "bind: (permission denied|no such file|address family)|Failed at step (?!EXEC|CHDIR|USER|GROUP)");
 
+    private static final Pattern DIFFERING_PEER =
+            Pattern.compile("found different hash values from remote peer.*\"remote-peer-endpoints\":\\[\"([^\"]+)\"");
+
+    private static final String DIFFERS_FROM = "; the hash differs at ";
+
     private static final int LAST_LINES = 50;
 
     /** Go writes the stack of every goroutine after some errors. */
@@ -106,7 +111,26 @@ public final class LogReason {
     }
 
     public static Optional<String> fatal(List<String> lines) {
-        return grave(lastRun(lines)).map(LogReason::shorten);
+        List<String> run = lastRun(lines);
+        return grave(run).map(line -> shorten(line) + differingPeers(run));
+    }
+
+    /** etcd's last line does not say with which members its check at the start has failed. */
+    private static String differingPeers(List<String> run) {
+        List<String> urls = run.stream()
+                .flatMap(line -> DIFFERING_PEER.matcher(line).results())
+                .map(found -> found.group(1))
+                .distinct()
+                .toList();
+        return urls.isEmpty() ? "" : DIFFERS_FROM + String.join(", ", urls);
+    }
+
+    /** Whether {@code reason}, a result of {@link #fatal}, says that the member at {@code peerUrl} has another hash. */
+    public static boolean namesAsDiffering(String reason, String peerUrl) {
+        int start = reason.indexOf(DIFFERS_FROM);
+        return start >= 0
+                && List.of(reason.substring(start + DIFFERS_FROM.length()).split(", "))
+                        .contains(peerUrl);
     }
 
     private static Optional<String> grave(List<String> run) {

@@ -7,6 +7,7 @@ import dev.quorate.cluster.advice.AdviceText;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
+import dev.quorate.cluster.log.LogReason;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
@@ -229,10 +230,37 @@ final class DataDetectors {
                 .toList();
     }
 
+    /** The running members with which etcd's check at the start has failed, if the other members are a majority without them. */
+    private static List<String> outvotedAtStart(List<MemberEvidence> stopped, ClusterState state) {
+        List<MemberState> running = state.members().stream()
+                .filter(member -> member.votes() && member.healthy())
+                .toList();
+        for (MemberEvidence refused : stopped) {
+            List<String> differing = running.stream()
+                    .filter(member -> member.member().peerUrls().stream()
+                            .anyMatch(url -> LogReason.namesAsDiffering(refused.lastError(), url)))
+                    .map(MemberState::name)
+                    .toList();
+            if (!differing.isEmpty()
+                    && running.size() - differing.size() + 1 >= state.votes().needed()) {
+                return differing;
+            }
+        }
+        return List.of();
+    }
+
     /** A member that is down is repaired first, as its hash may decide. */
     private static List<Advice> withoutSuspect(Repairs repairs, ClusterState state) {
         ClusterEvidence evidence = repairs.evidence();
         List<MemberEvidence> stopped = evidence.members(MemberCondition.STOPPED::equals);
+        List<String> inTheWay = outvotedAtStart(stopped, state);
+        if (!inTheWay.isEmpty()) {
+            return List.of(repairs.step(
+                    Action.STOP_COPY,
+                    inTheWay,
+                    "Its data differs from that of the majority, and %s cannot start while it runs. Clients must wait until that start. "
+                            .formatted(String.join(", ", MemberEvidence.names(stopped)))));
+        }
         if (!stopped.isEmpty()) {
             return List.of(repairs.members().start(stopped.getFirst()), repairs.step(Action.DIAGNOSE));
         }

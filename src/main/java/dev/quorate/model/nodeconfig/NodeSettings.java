@@ -85,6 +85,12 @@ public record NodeSettings(Map<Setting, String> values) {
         return new NodeSettings(resolved);
     }
 
+    /** Whether etcd compares its data with that of the running members when it starts, and exits if any of them differs. */
+    public boolean comparesDataAtStart() {
+        return get(Setting.INITIAL_CORRUPT_CHECK).equals(Optional.of("true"))
+                || list(Setting.FEATURE_GATES).contains("InitialCorruptCheck=true");
+    }
+
     /** The items of a comma-separated setting; none if it is not set. */
     public List<String> list(Setting setting) {
         return Arrays.stream(get(setting).orElse("").split(","))

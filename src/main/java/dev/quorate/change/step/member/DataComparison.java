@@ -56,6 +56,24 @@ public record DataComparison(MemberHashes hashes, List<MemberState> members, Opt
         return ofPeers(client, nodes);
     }
 
+    /** Does not wait for the members of {@code state} that do not serve. */
+    static DataComparison ofServing(RunningCluster cluster, ClusterState state) throws InterruptedException {
+        List<MemberState> serving = state.members().stream()
+                .filter(member -> member.healthy() && member.votes())
+                .toList();
+        try (EtcdClient client = cluster.connect()) {
+            MemberHashes hashes = MemberHashes.of(client, serving, RunningCluster.PROBE_TIMEOUT);
+            if (!(hashes.verdict() instanceof HashVerdict.NotCompared) || serving.size() < 2) {
+                return new DataComparison(hashes, serving, Optional.of(state));
+            }
+            return ofPeers(
+                    client,
+                    serving.stream()
+                            .flatMap(member -> cluster.nodes().apply(member.name()).stream())
+                            .toList());
+        }
+    }
+
     private static DataComparison ofPeers(EtcdClient client, List<Node> nodes) throws InterruptedException {
         List<Optional<HashKv>> answers = ask(client, nodes, 0);
         List<Long> revisions = answers.stream()

@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.GoDuration;
 import dev.quorate.cluster.data.DatabaseWait;
@@ -210,6 +211,9 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
             start();
             return;
         }
+        if (node.settings().comparesDataAtStart()) {
+            requireSameData();
+        }
         var guard = new StopGuard(cluster, this::count);
         guard.check().pass();
         precautions.beforeRestart();
@@ -224,6 +228,21 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         precautions.finishStart(List.of());
         try (EtcdClient client = cluster.connect()) {
             await(client, before.get());
+        }
+    }
+
+    /** A sound member would not come back either. One that does not serve has nothing to lose. */
+    private void requireSameData() throws InterruptedException {
+        Optional<ClusterState> state = cluster.tryProbe();
+        if (state.flatMap(this::self).filter(MemberState::healthy).isEmpty()) {
+            return;
+        }
+        DataComparison found = DataComparison.ofServing(cluster, state.orElseThrow());
+        if (found.differs()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "etcd would refuse to start again, because the data of the members differs: " + found.text(),
+                    Hint.diagnose("run 'recover %s' to rebuild the member that differs".formatted(cluster.name())));
         }
     }
 

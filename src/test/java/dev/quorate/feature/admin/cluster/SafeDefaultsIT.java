@@ -9,6 +9,8 @@ import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,6 +84,53 @@ class SafeDefaultsIT {
 
             assertProtected(cluster, quorate);
             assertNoPlan(quorate, file);
+        }
+    }
+
+    /** etcd's check at the start also refuses a sound member, for as long as a damaged one runs. */
+    @Test
+    void aDamagedMemberThatRunsDoesNotCostASoundOne() throws Exception {
+        try (LocalCluster cluster = LocalCluster.of(home, 3).running(EtcdBinaries.V3_7)) {
+            Program quorate = new Program(home).findingEtcd();
+            Path file = Files.writeString(
+                    home.resolve("lab.yaml"), cluster.known().document().text());
+            quorate.commandSucceeds("cluster up --yes --file " + file);
+            quorate.commandSucceeds("put balance BALANCE-1000");
+            quorate.commandSucceeds("cluster restart --member etcd3 --soak 0s --yes");
+            overwrite(
+                    cluster.host("etcd3").root().resolve("var/lib/etcd/member/snap/db"),
+                    "BALANCE-1000",
+                    "BALANCE-9000");
+
+            assertThat(quorate.commandFails("cluster restart --member etcd1 --soak 0s --yes")
+                            .errorText())
+                    .contains("would refuse to start", "(differs)");
+            var services = cluster.host("etcd1").services();
+            assertThat(services.status("etcd").alive()).isTrue();
+
+            quorate.runCommand("cluster abort --yes");
+            services.stop("etcd");
+            quorate.commandFails("cluster up --start-only --yes");
+            assertThat(quorate.commandFails("recover").text())
+                    .contains("stop etcd on etcd3")
+                    .doesNotContain("recover member etcd1");
+
+            cluster.host("etcd3").services().stop("etcd");
+            assertThat(quorate.commandFails("recover --repair --yes").errorText())
+                    .contains("remaining: recover member etcd3");
+            quorate.commandSucceeds("recover member etcd3 --yes");
+            quorate.commandSucceeds("recover");
+            assertThat(quorate.commandSucceeds("get balance").text()).contains("BALANCE-1000");
+        }
+    }
+
+    private static void overwrite(Path database, String value, String other) throws IOException {
+        String content = Files.readString(database, StandardCharsets.ISO_8859_1);
+        try (var file = new RandomAccessFile(database.toFile(), "rw")) {
+            for (int at = content.indexOf(value); at >= 0; at = content.indexOf(value, at + 1)) {
+                file.seek(at);
+                file.writeBytes(other);
+            }
         }
     }
 
