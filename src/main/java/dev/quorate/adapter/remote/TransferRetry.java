@@ -43,7 +43,7 @@ public record TransferRetry(Sleeper sleeper) {
     }
 
     /** A rejected login has the same exit code, but no cause. It is not repeated, because hosts count failed logins. */
-    private static boolean isLostConnection(OperatorException e) {
+    public static boolean isLostConnection(OperatorException e) {
         return e.failure().exitCode() == ExitCode.BAD_CONNECTION && e.getCause() instanceof IOException;
     }
 }

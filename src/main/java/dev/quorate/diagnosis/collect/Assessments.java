@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.CommandNotes;
@@ -8,6 +9,7 @@ import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.FailedRepair;
+import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.RestorableSnapshot;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
@@ -46,6 +48,9 @@ public record Assessments(
 
     /** For all dry runs of one assessment, on top of the time that a connection to a host may take. */
     private static final Duration DRY_RUN_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The evidence is collected at most this often: while a link fails, while it is down, and after it is back. */
+    private static final int LOOKS = 3;
 
     public Assessment of(AssessedCluster cluster) throws InterruptedException {
         return of(cluster, Optional.empty());
@@ -89,10 +94,7 @@ public record Assessments(
         Instant start = auditor.clock().instant();
         AssessedCluster located = located(cluster);
         var probe = new RecordProbe(collector, endpoints.stateDirectory(), new HashSet<>());
-        Assessment found = look(probe, located, depth, snapshot);
-        if (found.mayBeOutdated()) {
-            found = look(probe, located, depth, snapshot);
-        }
+        Assessment found = confirmed(probe, located, depth, snapshot);
         if (cluster.clusterDirectory().isPresent()) {
             new RememberedFindings(found, cluster.clusterDirectory().get()).remember(start);
         } else if (cluster.context().isPresent()) {
@@ -115,10 +117,26 @@ public record Assessments(
         cluster.draft().notesOnIgnored().forEach(CommandNotes::say);
     }
 
-    private Assessment look(
+    /** Collects the evidence again if there is a sign that it is no longer true. */
+    private Assessment confirmed(
             RecordProbe probe, AssessedCluster cluster, Depth depth, Optional<RestorableSnapshot> snapshot)
             throws InterruptedException {
-        ClusterEvidence collected = guard(cluster).require(probe.collect(cluster, depth));
+        var silence = new SilenceCheck<>(collector.hosts(), layout -> HostEvidence.of(layout, collector.clock()));
+        for (int look = 1; ; look++) {
+            ClusterEvidence collected = guard(cluster).require(probe.collect(cluster, depth));
+            Optional<KnownCluster> doubted = look < LOOKS ? cluster.known() : Optional.empty();
+            try (var contradicted =
+                    Pending.of(true, () -> doubted.isPresent() && silence.contradicts(doubted.get(), collected))) {
+                Assessment found = judge(cluster, collected, snapshot);
+                if (!(look == 1 && found.mayBeOutdated()) && !contradicted.get()) {
+                    return found;
+                }
+            }
+        }
+    }
+
+    private Assessment judge(AssessedCluster cluster, ClusterEvidence collected, Optional<RestorableSnapshot> snapshot)
+            throws InterruptedException {
         ClusterEvidence evidence = endpoints.addTo(
                 cluster, withRetired(collected).with(collected.subject().with(sudoFlags)), snapshot);
         Assessment found = DiagnosisRules.assess(evidence);

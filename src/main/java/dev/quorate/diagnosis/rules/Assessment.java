@@ -86,8 +86,8 @@ public record Assessment(
     }
 
     /**
-     * Whether a second look is worth its time. A repair that would change nothing suggests that the fault has ended, and a member that
-     * fails at every start may have been seen in the moment in which it has a process. A leader whose log ends before its database
+     * Whether a second look is worth its time. A repair that would change nothing suggests that the fault has ended. If members run
+     * and none answers, the route from here may have failed briefly, or they may have been seen between two crashes. A leader whose log ends before its database
      * completes writes again once the log has caught up, and its recovery is then refused. A member that was still starting may
      * have completed an election by now.
      */
@@ -100,8 +100,7 @@ public record Assessment(
         return needless
                 || incomplete
                 || (condition() == ClusterCondition.LEADERLESS && !silent.isEmpty())
-                || (condition() == ClusterCondition.UNANSWERED
-                        && silent.stream().anyMatch(MemberEvidence::keepsFailing));
+                || condition() == ClusterCondition.UNANSWERED;
     }
 
     /** What "healthy" covers: the checks that have passed. */
