@@ -137,7 +137,7 @@ public record SnapshotManifest(
     public static Optional<SnapshotManifest> parse(String text) {
         try {
             JsonNode fields = Mapper.JSON.readTree(text);
-            if (!fields.has("sha256") || !fields.has("revision")) {
+            if (!fields.has("sha256")) {
                 return Optional.empty();
             }
             List<String> alarms = new ArrayList<>();

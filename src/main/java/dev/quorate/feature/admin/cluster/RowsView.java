@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.kernel.output.Cell;
+import dev.quorate.kernel.output.Cells;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
@@ -27,7 +29,16 @@ record RowsView(List<String> columns, List<List<String>> rows, String caption, M
 
     @Override
     public Tree tree() {
-        return Tree.array(table().objects(heading -> heading.replace(' ', '_')));
+        var shown = rows.stream()
+                .map(row ->
+                        Cells.row(Cells.of(row).stream().map(RowsView::inTree).toList()))
+                .toList();
+        return Tree.array(Table.leftAligned(columns, shown).objects(heading -> heading.replace(' ', '_')));
+    }
+
+    /** A field has the same type in every row. */
+    private static Cell inTree(Cell cell) {
+        return cell.value() instanceof Tree.Null ? Cell.of(cell.text()) : cell;
     }
 
     @Override
