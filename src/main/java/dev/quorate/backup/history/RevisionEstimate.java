@@ -81,7 +81,8 @@ record RevisionEstimate(Instant time, RevisionBounds last, long highest) {
                 : "revisions %d to %d were".formatted(revision() + 1, highest);
         return OperatorException.of(
                 ExitCode.MISSING,
-                "cannot tell whether %s written before or after %s%s".formatted(undated, PointInTime.text(time), more),
+                "cannot determine whether %s written before or after %s%s"
+                        .formatted(undated, PointInTime.text(time), more),
                 ("instead of --at, use --rev with the last revision to keep, from %d (this machine saw it at %s) to %d;"
                                 + " 'snapshot follow' records the times of future revisions")
                         .formatted(revision(), PointInTime.text(last.from()), highest));

@@ -11,6 +11,7 @@ import dev.quorate.adapter.x509.RevocationList;
 import dev.quorate.adapter.x509.RevocationReason;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.files.AdoptedFile;
@@ -147,8 +148,9 @@ public final class Revocation {
                         "%s reads no revocation list, so it cannot refuse a certificate; nothing was revoked"
                                 .formatted(port),
                         UsableHints.of(cluster.spec())
-                                .in("run '%s', which restarts the members one at a time; then repeat this command"
-                                        .formatted(commandToEnable(cluster.spec()))));
+                                .in(Hint.fix("run '%s', which restarts the members one at a time"
+                                                .formatted(commandToEnable(cluster.spec())))
+                                        .thenRepeat()));
             }
         }
     }
@@ -248,7 +250,7 @@ public final class Revocation {
                                 .orElseThrow(
                                         () -> OperatorException.of(
                                                 ExitCode.INVALID_INPUT,
-                                                "%s on %s is not a revocation list, so Quorate cannot tell what it has revoked"
+                                                "%s on %s is not a revocation list, so it is not known what it has revoked"
                                                         .formatted(file, member.name()),
                                                 "restore that file, or move it aside to use the lists of the other hosts and this machine")));
             }
@@ -289,15 +291,18 @@ public final class Revocation {
                     .filter(entry -> entry.get("serial").equals(serial))
                     .map(entry -> entry.get("name"))
                     .findFirst();
-            String next = request.names().containsKey(serial)
-                    ? "run 'pki revoke %s --earlier'".formatted(name.orElse("NAME"))
-                    : "repeat this command";
+            Hint next = request.names().containsKey(serial)
+                    ? Hint.fix("run 'pki revoke %s --earlier'".formatted(name.orElse("NAME")))
+                    : Hint.AGAIN;
             return StepState.blocked(
                     "%s uses the certificate %s, and would be locked out; nothing was changed"
                             .formatted(user.name(), name.orElse("with the serial " + serial)),
                     user.replaceable()
-                            ? "run 'pki renew %s --new-key --install', then %s".formatted(name.orElse("--all"), next)
-                            : "connect with another certificate, then repeat this command; 'cluster adopt --update' renews one that was copied from a member");
+                            ? Hint.fix("run 'pki renew %s --new-key --install'".formatted(name.orElse("--all")))
+                                    .plus(", then ", next)
+                            : Hint.fix(
+                                            "connect with another certificate ('cluster adopt --update' renews one that was copied from a member)")
+                                    .thenRepeat());
         }
 
         @Override

@@ -19,7 +19,7 @@ class RevisionEstimateTest {
 
         assertThat(withinTheSecond.revision()).isEqualTo(10);
         assertThat(withinTheSecond.refusal(""))
-                .hasMessageStartingWith("cannot tell whether revisions 11 to 90 were written before");
+                .hasMessageStartingWith("cannot determine whether revisions 11 to 90 were written before");
         assertThat(RevisionEstimate.of(second(401), sightings, PRESENT).revision())
                 .isEqualTo(20);
     }

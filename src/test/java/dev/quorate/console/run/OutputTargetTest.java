@@ -223,7 +223,7 @@ class OutputTargetTest {
         assertThat(shell.auditLines())
                 .hasSize(3)
                 .noneMatch(line -> line.contains("pw"))
-                .anyMatch(line -> line.contains("change | curl -u ann:*** --token=*** http://x"))
+                .anyMatch(line -> line.contains("change | ***") && !line.contains("curl"))
                 .anyMatch(line -> line.contains("change \\u003e " + directory.resolve("out")));
         assertThat(shell.text.of("get a | curl -u ann:pw1 x; !b --password 'p w' -u 'ann:pw'", SecretRule.DEFAULT))
                 .isEqualTo("get a | curl -u ann:*** x; !b --password *** -u 'ann:***'");

@@ -18,8 +18,8 @@ class AuditE2E {
 
         BuiltProgram.Result result = program.script("""
                 mkdir "$QUORATE_HOME"
-                seq 500 | sed 's/.*/assert & > 0/' > "$HOME/lines"
-                for _ in 1 2 3; do "$QUORATE" run "$HOME/lines" & done
+                seq 500 | sed 's/.*/context list --command-timeout &s/' > "$HOME/lines"
+                for _ in 1 2 3; do "$QUORATE" run "$HOME/lines" >/dev/null & done
                 wait
                 "$QUORATE" audit verify
                 """, Map.of(), List.of());

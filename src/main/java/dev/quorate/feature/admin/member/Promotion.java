@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.member;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
@@ -78,7 +79,8 @@ final class Promotion {
                 throw OperatorException.of(
                         ExitCode.ERROR,
                         "%s was not promoted: %s".formatted(found.name(), why),
-                        "start the learner, or add an endpoint at which this machine reaches it, and run this command again");
+                        Hint.fix("start the learner, or add an endpoint at which this machine reaches it")
+                                .thenRepeat());
             });
         }
         learner = Optional.of(new Learner(found.member(), data, leader));

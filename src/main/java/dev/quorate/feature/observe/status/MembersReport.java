@@ -2,6 +2,7 @@ package dev.quorate.feature.observe.status;
 
 import dev.quorate.backup.destination.BackupProgress;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.diagnosis.reading.Readings;
@@ -96,7 +97,7 @@ record MembersReport(
                     throw OperatorException.of(
                             ExitCode.ERROR,
                             diagnosis.condition().text(),
-                            diagnosis.next().isEmpty() ? "run recover" : run);
+                            diagnosis.next().isEmpty() ? Hint.diagnose("run recover") : Hint.fix(run));
                 }
             }
         }

@@ -22,7 +22,7 @@ class PeerPortAdviceTest {
 
     @Test
     void noClientGetsTheNameOfTheMembers() {
-        build("");
+        build("peer-cert-allowed-hostname: ''");
         console.run("pki", "request", "guest", "--profile", "client", "--san", "localhost");
         describe(ONLY_MEMBERS);
 

@@ -50,6 +50,15 @@ record Installations(Lab lab, Map<String, Installation> members) {
         return stamps;
     }
 
+    /** A shrink revokes the certificates of the member that leaves, on the hosts of the others. */
+    private static Map<Path, String> kept(Installation installation, Report.Step step) {
+        Map<Path, String> files = new TreeMap<>(installation.files);
+        if (step.action() == Action.SHRINK_CLUSTER) {
+            files.keySet().removeIf(file -> file.toString().endsWith(".crl"));
+        }
+        return files;
+    }
+
     void requireKeptBy(Report.Step step) throws IOException, InterruptedException {
         if (step.hasSideEffects() || step.action().replacesAllData() || WHOLE_CLUSTER.contains(step.action())) {
             return;
@@ -62,7 +71,7 @@ record Installations(Lab lab, Map<String, Installation> members) {
             Installation after = now.get(member);
             Rules.require(
                     8,
-                    before.files.equals(after.files),
+                    kept(before, step).equals(kept(after, step)),
                     "'%s' has changed the files of %s".formatted(step.command(), member));
             Rules.require(
                     8,
