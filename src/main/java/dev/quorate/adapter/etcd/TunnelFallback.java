@@ -38,6 +38,11 @@ public interface TunnelFallback {
         return false;
     }
 
+    /** False only if the SSH port of the host of {@code endpoint} does not accept a connection within {@code timeout}. */
+    default boolean mayLogIn(Endpoint endpoint, Duration timeout) throws InterruptedException {
+        return true;
+    }
+
     /** See {@link EtcdClient#obstacleTo}. */
     default Optional<Failure> obstacleTo(Endpoint endpoint) throws InterruptedException {
         return Optional.empty();

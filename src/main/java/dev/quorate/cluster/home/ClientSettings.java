@@ -188,7 +188,7 @@ public final class ClientSettings {
         return alternatives;
     }
 
-    private static Endpoint endpoint(ClusterSpec spec, NodeSpec member) {
+    public static Endpoint endpoint(ClusterSpec spec, NodeSpec member) {
         return MemberRuntime.of(spec).isolation().endpoint(spec, member);
     }
 

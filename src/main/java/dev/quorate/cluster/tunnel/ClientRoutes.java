@@ -127,6 +127,12 @@ record ClientRoutes(RouteSearch finder, List<Endpoint> endpoints, boolean always
     }
 
     @Override
+    public boolean mayLogIn(Endpoint endpoint, Duration timeout) throws InterruptedException {
+        Optional<HostedMember> member = routes().members().at(endpoint);
+        return member.isEmpty() || finder.mayLogIn(member.get(), timeout);
+    }
+
+    @Override
     public Optional<Failure> obstacleTo(Endpoint endpoint) throws InterruptedException {
         Optional<HostedMember> member = routes().members().at(endpoint);
         if (member.isEmpty()

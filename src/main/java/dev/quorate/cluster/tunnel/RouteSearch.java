@@ -120,7 +120,8 @@ final class RouteSearch implements AutoCloseable {
         }
         Endpoint address = member.dialled(endpoint);
         PortState here = state(address, SHORT_TIMEOUT);
-        try (var sshd = Pending.of(here == PortState.UNREACHABLE && !isNetworkOpen(), () -> mayLogIn(member))) {
+        try (var sshd =
+                Pending.of(here == PortState.UNREACHABLE && !isNetworkOpen(), () -> mayLogIn(member, FIRST_TIMEOUT))) {
             here = here == PortState.UNREACHABLE ? state(address, FIRST_TIMEOUT) : here;
             if (here == PortState.OPEN) {
                 return isUnresolved(endpoint) && member.isCalled(endpoint.host()) && routes.useAddress(endpoint);
@@ -179,11 +180,11 @@ final class RouteSearch implements AutoCloseable {
     }
 
     /** If the host is off, a login or an earlier connection would take seconds to fail. */
-    private boolean mayLogIn(HostedMember member) throws InterruptedException {
+    boolean mayLogIn(HostedMember member, Duration timeout) throws InterruptedException {
         return routes.host(member)
                 .ports()
                 .sshd()
-                .map(sshd -> PortState.of(sshd.getHostString(), sshd.getPort(), FIRST_TIMEOUT) == PortState.OPEN)
+                .map(sshd -> PortState.of(sshd.getHostString(), sshd.getPort(), timeout) == PortState.OPEN)
                 .orElse(true);
     }
 

@@ -23,6 +23,9 @@ public final class DatabaseChecks {
     private static final Duration OUTLOOK = Duration.ofHours(4);
     private static final Duration MIN_TREND = Duration.ofMinutes(10);
 
+    /** A database grows by whole pages, so a short measurement supports a forecast of only so many times its length. */
+    private static final int MAX_EXTRAPOLATION = 200;
+
     private static final long WORTH_DEFRAGMENTING = 100L << 20;
 
     private static final long LARGE = 100L << 20;
@@ -49,10 +52,10 @@ public final class DatabaseChecks {
     public static void databaseGrowth(ExaminedCluster cluster, Findings findings) {
         for (MemberReadings member : cluster.members()) {
             double size = member.status().map(EndpointStatus::dbSizeInUse).orElse(0L);
-            double perSecond = recordedGrowth(cluster, size)
-                    .or(() -> member.metrics().map(DatabaseChecks::growthPerSecond))
-                    .orElse(0.0);
             double quota = member.quota().orElse(Long.MAX_VALUE);
+            double perSecond = recordedGrowth(cluster, size)
+                    .or(() -> member.metrics().map(period -> growthPerSecond(period, quota - size)))
+                    .orElse(0.0);
             if (perSecond > 0 && size + perSecond * OUTLOOK.toSeconds() > quota) {
                 long minutes = (long) (Math.max(0, quota - size) / perSecond / 60);
                 findings.warning(
@@ -74,11 +77,11 @@ public final class DatabaseChecks {
                         / Duration.between(entry.time(), cluster.time()).toSeconds());
     }
 
-    private static double growthPerSecond(MetricsPeriod period) {
+    private static double growthPerSecond(MetricsPeriod period, double room) {
         String inUse = "etcd_mvcc_db_total_size_in_use_in_bytes";
         double grown = period.after().value(inUse).orElse(0.0)
                 - period.before().value(inUse).orElse(0.0);
-        return grown / (period.length().toMillis() / 1e3);
+        return grown * MAX_EXTRAPOLATION < room ? 0 : grown / (period.length().toMillis() / 1e3);
     }
 
     /** Finds large databases that are mostly free pages (alert {@code etcdDatabaseHighFragmentationRatio}). */

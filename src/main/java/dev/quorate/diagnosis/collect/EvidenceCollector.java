@@ -4,16 +4,19 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.etcd.TunnelFallback;
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.backup.snapshot.LastSnapshot;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.reading.ReadScope;
 import dev.quorate.change.recovery.UnfinishedRecovery;
 import dev.quorate.change.recovery.V2Loss;
 import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.cluster.data.MemberData;
+import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
@@ -42,7 +45,6 @@ import dev.quorate.diagnosis.settings.SettingComparison;
 import dev.quorate.format.store.Integrity;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.session.ConnectionFlags;
-import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
@@ -267,12 +269,11 @@ public record EvidenceCollector(
                 asked.within(assessed.settings().timeouts().dial().plus(LOGIN).plus(distance));
         List<Endpoint> late = layouts.stream()
                 .filter(layout -> answer(found, layout).value().isEmpty())
-                .map(EvidenceCollector::sshPort)
+                .map(layout -> ClientSettings.endpoint(layout.spec(), layout.member()))
                 .toList();
-        boolean slow = EndpointQuery.ask(
-                        late, LOGIN.plus(distance), assessed.client().orElseThrow()::listens)
-                .stream()
-                .anyMatch(reply -> reply.value().orElse(false));
+        TunnelFallback routes = assessed.client().orElseThrow().fallback();
+        boolean slow = ParallelWork.onHosts(late, endpoint -> routes.mayLogIn(endpoint, LOGIN.plus(distance)))
+                .contains(true);
         return slow ? asked.within(MemberRuntime.SSH_TIMEOUT.plus(distance)) : found;
     }
 
@@ -285,12 +286,6 @@ public record EvidenceCollector(
                 .flatMap(endpoint ->
                         assessed.client().flatMap(client -> client.fallback().entrance(endpoint)))
                 .isPresent();
-    }
-
-    private static Endpoint sshPort(NodeLayout layout) {
-        String host = layout.member().host().orElse(layout.member().address());
-        return new Endpoint((host.contains(":") ? "[" + host + "]" : host) + ":"
-                + layout.spec().ssh().port().orElse(22));
     }
 
     private static List<MemberEvidence> unhosted(EndpointAnswers endpoints) {

@@ -150,6 +150,18 @@ class UnusualHostScriptsTest {
     }
 
     @Test
+    void aTunnelIsNoProgramToRestart() throws Exception {
+        install("processes_named", "true");
+        install("ss", """
+            echo '0 0 127.0.0.1:40000 127.0.0.1:2379 users:(("sshd",pid=0,fd=9))'
+            echo '0 0 127.0.0.1:40001 127.0.0.1:2379 users:(("sshd-session",pid=0,fd=9))'
+            echo '0 0 127.0.0.1:40002 127.0.0.1:2379 users:(("shop",pid=0,fd=9))'
+            """);
+
+        assertThat(run("cluster-clients", 2379)).containsExactly("shop");
+    }
+
+    @Test
     void tellsAForbiddenProgramFromOneThatCannotBeTried() throws Exception {
         Object[] query = {"daemon", false, 0, "", "", "program", "/bin/true"};
 

@@ -9,12 +9,12 @@ status=$?
             if [ "$name" = java ] && tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline" | grep -qxE 'dev[.]quorate[.](QuorateApplication|BackgroundProcessMain)'; then
                 name=quorate
             fi
-            # The backup agent notices a recovery by itself.
-            grep -qs quorate-follow- "/proc/$pid/cgroup" || echo "$name"
+            # The backup agent notices a recovery by itself, and a tunnel of a console needs no restart.
+            grep -qs quorate-follow- "/proc/$pid/cgroup" || grep -qs QUORATE_RELAY=1 "/proc/$pid/environ" || echo "$name"
         done
     for name in kube-apiserver patroni calico-node cilium-operator vault flanneld; do
         [ -z "$(processes_named "$name")" ] || echo "$name"
     done
     [ ! -f /etc/kubernetes/manifests/kube-apiserver.yaml ] || echo kube-apiserver
-} | grep -vx -e etcd -e etcdctl | tr -cd 'A-Za-z0-9_.:\n-' | sort -u
+} | grep -vx -e etcd -e etcdctl -e 'sshd.*' | tr -cd 'A-Za-z0-9_.:\n-' | sort -u
 exit $status

@@ -263,6 +263,18 @@ class DoctorTest {
     }
 
     @Test
+    void makesNoForecastForHoursFromSeconds() {
+        members.set(
+                0,
+                readings(
+                        1,
+                        status(CLUSTER, 1000),
+                        "etcd_server_quota_backend_bytes 1e9\netcd_mvcc_db_total_size_in_use_in_bytes 1e6"));
+
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
     void findsAFullDiskAndAnOverdueScheduleButNoRouteProblemToADeadMember() {
         members.set(2, silent(3));
         var schedule = new ScheduleStatus(
