@@ -43,7 +43,7 @@ public record ContainerInspector(Host host) {
     private static final Pattern REMAPPED = Pattern.compile("name=userns.*/(\\d{1,10})\\.(\\d{1,10})$");
 
     private static final String ADDRESSES =
-            "{{.State.Running}}{{range .NetworkSettings.Networks}} {{.IPAddress}}{{end}}";
+            "{{.State.Running}} {{.HostConfig.NetworkMode}}{{range .NetworkSettings.Networks}} {{.IPAddress}}{{end}}";
 
     /** Empty if the container does not exist, and no unit says how it is made. */
     public Optional<ContainerDefinition> definition(ContainerName id) throws InterruptedException {
@@ -71,11 +71,14 @@ public record ContainerInspector(Host host) {
             return Optional.empty();
         }
         // For the network of the host, Docker 29 prints "invalid IP" where earlier versions print nothing.
+        // Between two starts, a container counts as running and has no address. Loopback could then lead to another
+        // member.
+        boolean hasOwnNetwork = !words.get(1).matches("host|container:.*");
         return words.stream()
-                .skip(1)
+                .skip(2)
                 .filter(word -> word.matches("[0-9a-f]*[.:][0-9a-f.:]+"))
                 .findFirst()
-                .or(() -> Optional.of("127.0.0.1"));
+                .or(() -> hasOwnNetwork ? Optional.empty() : Optional.of("127.0.0.1"));
     }
 
     /** What must be added to the IDs of a user and a group in the container to get those on the host. */

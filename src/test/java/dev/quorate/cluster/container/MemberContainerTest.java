@@ -234,10 +234,15 @@ class MemberContainerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true invalid IP, 127.0.0.1", "true, 127.0.0.1", "true invalid IP 172.18.0.2, 172.18.0.2"})
-    void reachesAContainerOnTheNetworkOfTheHostAtLoopback(String printed, String address) throws Exception {
+    @CsvSource({
+        "true host invalid IP, 127.0.0.1",
+        "true host, 127.0.0.1",
+        "true bridge invalid IP 172.18.0.2, 172.18.0.2",
+        "true app_default,"
+    })
+    void reachesOnlyAContainerOnTheNetworkOfTheHostAtLoopback(String printed, String address) throws Exception {
         assertThat(new ContainerInspector(new FakeHost("host").answeringBeginning("sh -c", printed)).address(ID))
-                .contains(address);
+                .isEqualTo(Optional.ofNullable(address));
     }
 
     @Test
