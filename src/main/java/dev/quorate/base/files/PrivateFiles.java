@@ -1,6 +1,8 @@
 package dev.quorate.base.files;
 
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -59,11 +61,14 @@ public final class PrivateFiles {
         }
     }
 
-    /** Appends to a file, creating it and its directory if needed. Uses a single write, so that several processes can append. */
+    /**
+     * Appends to a file, creating it and its directory if needed. Uses a single write, so that several processes can append. Unlike a
+     * channel, a stream is not closed by Ctrl-C, and fails if the disk has room for only a part.
+     */
     public static void append(Path file, String text) throws IOException {
         create(file);
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.APPEND)) {
-            channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+        try (OutputStream out = new FileOutputStream(file.toFile(), true)) {
+            out.write(text.getBytes(StandardCharsets.UTF_8));
         }
     }
 

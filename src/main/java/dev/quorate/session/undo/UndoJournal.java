@@ -108,6 +108,7 @@ public record UndoJournal(StateDirectory stateDirectory, Sessions sessions, Cloc
     /** The writes of one command, which may need several transactions. */
     final class Entry {
         private long first;
+        private boolean complete = true;
 
         private Entry() {}
 
@@ -115,7 +116,7 @@ public record UndoJournal(StateDirectory stateDirectory, Sessions sessions, Cloc
         void add(ResponseHeader header, KeyRange range) {
             boolean begins = first == 0;
             first = begins ? header.revision() : first;
-            append(new Write(header.clusterId(), first, header.revision(), range), begins);
+            complete = complete && append(new Write(header.clusterId(), first, header.revision(), range), begins);
         }
     }
 
@@ -157,11 +158,12 @@ public record UndoJournal(StateDirectory stateDirectory, Sessions sessions, Cloc
     }
 
     /**
-     * If the journal cannot be written, the write cannot be undone, but it does not fail.
+     * Returns false if the journal cannot be written. The write does not fail then, but the journal is deleted, so that no earlier
+     * write is undone in its place.
      *
      * @param begins whether it is the first write of its command: all of them must be in the same file
      */
-    private void append(Write write, boolean begins) {
+    private boolean append(Write write, boolean begins) {
         Path file = file(write.cluster());
         try {
             if (begins && Files.exists(file) && Files.size(file) > LARGEST_FILE) {
@@ -169,8 +171,10 @@ public record UndoJournal(StateDirectory stateDirectory, Sessions sessions, Cloc
             }
             long typed = JobScope.start().orElseGet(clock::instant).toEpochMilli();
             PrivateFiles.append(file, new Row(write, typed, JobScope.isActive()).text() + "\n");
-        } catch (IOException e) {
-            return;
+            return true;
+        } catch (IOException _) {
+            var _ = file.toFile().delete(); // if this fails too, last refuses
+            return false;
         }
     }
 
@@ -211,6 +215,12 @@ public record UndoJournal(StateDirectory stateDirectory, Sessions sessions, Cloc
      */
     public List<Write> last(long cluster) {
         Path file = file(cluster);
+        if (Files.exists(file) && !Files.isWritable(file.resolveSibling(""))) {
+            throw OperatorException.of(
+                    ExitCode.IO,
+                    "the directory of " + file + " is not writable, so the last write may not have been recorded",
+                    "run kv history KEY to see the revisions of a key, then kv revert KEY --rev N to restore one");
+        }
         List<String> lines = lines(file).reversed();
         Supplier<Stream<Row>> newestFirst = () -> lines.stream()
                 .map(line -> parsed(line, file))

@@ -41,9 +41,7 @@ class UndoJournalTest {
 
     @Test
     void keepsTheWritesOfOneTransactionInOneFile() throws IOException {
-        StateDirectory stateDirectory = new StateDirectory(directory);
-        Sessions sessions = new Sessions(new SessionResolver(Map.of(), new ContextStore(stateDirectory)).forOneLine());
-        UndoJournal journal = new UndoJournal(stateDirectory, sessions, clock);
+        UndoJournal journal = journal();
         Path file =
                 directory.resolve("journal").resolve(Long.toHexString(CLUSTER)).resolve("undo");
         Files.createDirectories(file.getParent());
@@ -66,11 +64,7 @@ class UndoJournalTest {
 
     @Test
     void findsAllWritesOfACommandThoughAnotherWroteBetweenThem() {
-        StateDirectory stateDirectory = new StateDirectory(directory);
-        UndoJournal journal = new UndoJournal(
-                stateDirectory,
-                new Sessions(new SessionResolver(Map.of(), new ContextStore(stateDirectory)).forOneLine()),
-                clock);
+        UndoJournal journal = journal();
         UndoJournal.Entry job = journal.begin();
 
         put(journal, 6, "before");
@@ -85,11 +79,7 @@ class UndoJournalTest {
 
     @Test
     void theLastLineIsTheOneTypedLastThoughAJobWroteLater() {
-        StateDirectory stateDirectory = new StateDirectory(directory);
-        UndoJournal journal = new UndoJournal(
-                stateDirectory,
-                new Sessions(new SessionResolver(Map.of(), new ContextStore(stateDirectory)).forOneLine()),
-                clock);
+        UndoJournal journal = journal();
         JobScope earlier = new JobScope(clock, clock);
         clock.advance(Duration.ofSeconds(1));
 
@@ -108,6 +98,50 @@ class UndoJournalTest {
         assertThat(journal.last(CLUSTER))
                 .extracting(UndoJournal.Write::revision)
                 .containsExactly(8L);
+    }
+
+    @Test
+    void recordsAWriteThatEndsAsCtrlCIsPressed() {
+        UndoJournal journal = journal();
+        put(journal, 6, "before");
+
+        Thread.currentThread().interrupt();
+        try {
+            put(journal, 7, "interrupted");
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+
+        assertThat(journal.last(CLUSTER))
+                .extracting(UndoJournal.Write::revision)
+                .containsExactly(7L);
+    }
+
+    @Test
+    void offersNeitherAnEarlierCommandNorAPartOfOneThatCouldNotBeRecorded() throws IOException {
+        UndoJournal journal = journal();
+        Path file =
+                directory.resolve("journal").resolve(Long.toHexString(CLUSTER)).resolve("undo");
+        Files.createDirectories(file.resolveSibling("undo.old").resolve("prevents the rotation"));
+        Files.writeString(file, OLD_WRITE.repeat(LARGEST_FILE / OLD_WRITE.length() + 1));
+        UndoJournal.Entry command = journal.begin();
+
+        command.add(new ResponseHeader(CLUSTER, 1, 7, 2), KeyRange.single(Bytes.of("a")));
+        assertThat(journal.last(CLUSTER)).isEmpty();
+
+        command.add(new ResponseHeader(CLUSTER, 1, 8, 2), KeyRange.single(Bytes.of("b")));
+        assertThat(journal.last(CLUSTER)).isEmpty();
+
+        put(journal, 9, "next");
+        assertThat(journal.last(CLUSTER))
+                .extracting(UndoJournal.Write::revision)
+                .containsExactly(9L);
+    }
+
+    private UndoJournal journal() {
+        StateDirectory stateDirectory = new StateDirectory(directory);
+        Sessions sessions = new Sessions(new SessionResolver(Map.of(), new ContextStore(stateDirectory)).forOneLine());
+        return new UndoJournal(stateDirectory, sessions, clock);
     }
 
     /** Returns the last writes as the job sees them. */
