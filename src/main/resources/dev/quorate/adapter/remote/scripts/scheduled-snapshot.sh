@@ -74,18 +74,20 @@ expired() {
 
 # Whether the listings of the first keys $1 and $2 are from different histories. etcd says when each key was created and changed, so a
 # key that is older than the first listing must be in it. This shows a loss even if the revision has passed its old value.
+# It is also a loss if all keys without a lease are gone.
 diverged() {
     awk '
         $1 == "\"Revision\"" { if (NR == FNR) then = $3 + 0; else now = $3 + 0 }
         $1 == "\"Key\"" { key = substr($0, 10, length($0) - 10); plain = !index(key, "\\") }
         $1 == "\"CreateRevision\"" { made = $3 + 0 }
-        $1 == "\"More\"" && NR == FNR { whole = $3 == "false" }
+        $1 == "\"Lease\"" && $3 == 0 { if (NR == FNR) permanent = 1; else if (made <= then) survives = 1 }
+        $1 == "\"More\"" { if (NR == FNR) whole = $3 == "false"; else emptied = permanent && !survives && $3 == "false" }
         $1 != "\"ModRevision\"" { next }
         NR == FNR { created[key] = made; changed[key] = $3 + 0; if (plain) last = key; next }
         made <= then && (whole || (plain && key <= last)) {
             if (created[key] != made || ($3 <= then && changed[key] != $3)) differs = 1
         }
-        END { exit !(differs || now < then) }' "$1" "$2"
+        END { exit !(differs || emptied || now < then) }' "$1" "$2"
 }
 
 mark_loss() {
