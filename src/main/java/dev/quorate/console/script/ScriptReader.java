@@ -75,7 +75,6 @@ public record ScriptReader(CommandChecker lines, ScriptSyntax syntax) {
         Script script = new Reading(syntax, variables, faults, new ScriptLimits()).read(name, text, files);
         new ScriptChecker(lines, faults).check(script, Scope.first());
         faults.refuse(name, error);
-
         return script;
     }
 

@@ -65,7 +65,6 @@ final class ScriptRun {
         this.streams = streams;
         this.echo = options.echo();
         this.steps = new Steps(options.step(), streams.questions());
-
         variables.putAll(options.given());
         this.reaction = options.keepGoing() ? new Reaction.Continue() : new Reaction.Stop();
         setStatus(0);

@@ -41,7 +41,6 @@ final class GuardedWrites {
     private static final int MAX_KEY_SHOWN_LENGTH = 80;
 
     private final Keys keys;
-
     private final UndoJournal.Entry journal;
     private final List<KeyChange> batch = new ArrayList<>();
     private final List<Bytes> refused = new ArrayList<>();
@@ -51,7 +50,6 @@ final class GuardedWrites {
 
     GuardedWrites(Keys keys, UndoJournal.Entry journal) {
         this.keys = keys;
-
         this.journal = journal;
     }
 

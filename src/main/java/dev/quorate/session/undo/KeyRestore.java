@@ -211,7 +211,6 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
         private long written;
         private long deleted;
         private long addedObjects;
-
         private long skipped;
 
         void add(KeyChange change, EndedLeases leases) {
