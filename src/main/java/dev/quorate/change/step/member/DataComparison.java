@@ -39,7 +39,7 @@ public record DataComparison(MemberHashes hashes, List<MemberState> members, Opt
 
     /**
      * Asks the client ports and, if that leaves one of {@code wanted} uncompared, the peer ports of {@code nodes}. Those need no
-     * login.
+     * login. The only member of a cluster has nothing to be compared with, so it is never left uncompared.
      */
     public static DataComparison of(EtcdClient client, List<Node> nodes, Set<String> wanted)
             throws InterruptedException {
@@ -53,7 +53,7 @@ public record DataComparison(MemberHashes hashes, List<MemberState> members, Opt
                 return found;
             }
         }
-        return ofPeers(client, nodes);
+        return nodes.size() == 1 ? ofAnswers(List.of(), List.of(), 0) : ofPeers(client, nodes);
     }
 
     /** Does not wait for the members of {@code state} that do not serve. */

@@ -58,9 +58,21 @@ class DataComparisonTest {
 
     @Test
     void aHashThatNoOtherMemberCanConfirmIsNoComparison() throws Exception {
-        DataComparison found = DataComparison.of(members.withoutPermissions(), List.of(peer(3, 6)), Set.of("etcd3"));
+        FakeHost host = new FakeHost("etcd2").answeringBeginning("sh -c", "");
+        Node silent = LivingMembers.newcomer(host, "etcd2", "https://peer2:2380", 3, 6)
+                .node();
+
+        DataComparison found =
+                DataComparison.of(members.withoutPermissions(), List.of(silent, peer(3, 6)), Set.of("etcd3"));
 
         assertThat(found.uncompared(Set.of("etcd3"))).hasSize(1);
+    }
+
+    @Test
+    void theOnlyMemberNeedsNoLogin() throws Exception {
+        DataComparison found = DataComparison.of(members.withoutPermissions(), List.of(peer(3, 6)), Set.of("etcd3"));
+
+        assertThat(found.uncompared(Set.of("etcd3"))).isEmpty();
     }
 
     @Test
