@@ -4,6 +4,7 @@ import dev.quorate.base.failure.Interruption;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.rolling.ReplaceCertificates;
 import dev.quorate.change.rolling.RollingMember;
+import dev.quorate.change.stages.CopyRevocationList;
 import dev.quorate.change.step.certificate.DistributeCertificates;
 import dev.quorate.change.step.certificate.HostCertificates;
 import dev.quorate.change.step.certificate.RecordInstallations;
@@ -142,6 +143,11 @@ public final class CertificateInstallation {
 
     private List<Path> targets(NodeLayout layout) {
         return files.apply(layout).files().stream().map(NodeFile::target).toList();
+    }
+
+    /** For a repair: a member that has lost its list together with its certificates would refuse every connection. */
+    public Stage copyRevocationLists() {
+        return CopyRevocationList.of(cluster.only(List.copyOf(distributions.keySet())), true);
     }
 
     public Stage record() {

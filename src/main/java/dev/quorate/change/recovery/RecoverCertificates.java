@@ -108,6 +108,7 @@ public record RecoverCertificates(
                         () -> changes(cluster).isEmpty(),
                         () -> issue(cluster))),
                 installation.distribute(),
+                installation.copyRevocationLists(),
                 installation.record(),
                 installation.restartSilent(),
                 only(able, installation.start()),

@@ -53,7 +53,7 @@ public record CopyRevocationList(
         }
     }
 
-    static Stage of(OperationContext cluster, boolean recovering) {
+    public static Stage of(OperationContext cluster, boolean recovering) {
         PkiStore ofPeers = ClusterAuthority.ofPeers(cluster.spec()).store(cluster.pki());
         List<Step> steps = new ArrayList<>();
         for (NodeLayout member : cluster.reached()) {

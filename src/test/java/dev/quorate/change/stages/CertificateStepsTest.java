@@ -7,14 +7,18 @@ import dev.quorate.base.time.WorkingClock;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.recovery.RecoverCertificates;
 import dev.quorate.cluster.binary.EtcdBinaries;
+import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreImports;
 import dev.quorate.model.spec.ClusterAuthority;
@@ -119,6 +123,27 @@ class CertificateStepsTest {
         assertThat(stages(context()).updateCertificates().steps())
                 .extracting(Step::target)
                 .contains("etcd2");
+    }
+
+    @Test
+    void aRecoveryOfTheCertificatesBringsBackTheRevocationList() throws InterruptedException {
+        new AppliedJournal(cluster.clusterDirectory()).setSafeDefaults(true);
+        cluster = cluster.reread();
+        var recovery = new RecoverCertificates(false, false, List.of(), PkiStore.NO_PASSPHRASE, Clock.systemUTC());
+        recovery.begin(cluster);
+
+        for (Stage stage : recovery.plan(context())) {
+            for (Step step : stage.steps()) {
+                if (step instanceof CopyRevocationList) {
+                    step.apply();
+                }
+            }
+        }
+
+        for (NodeLayout member : context().all()) {
+            assertThat(member.host().files().exists(member.revocationLists().get(Setting.CLIENT_CRL_FILE)))
+                    .isTrue();
+        }
     }
 
     private void rebuildFirst() throws InterruptedException {
