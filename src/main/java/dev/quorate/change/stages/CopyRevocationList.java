@@ -4,8 +4,6 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.PresentFile;
-import dev.quorate.adapter.x509.CertificateProfile;
-import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.RevocationList;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
@@ -22,7 +20,6 @@ import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRevocations;
 import dev.quorate.model.spec.ClusterAuthority;
-import dev.quorate.model.spec.ClusterCertificates;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -93,14 +90,14 @@ public record CopyRevocationList(
                             + String.join(", ", hosts.unread()),
                     "copy the revocation list of a member to " + path() + " on this host");
         }
-        Set<String> wanted = serials(entriesOf(wanted(hosts)));
+        Set<String> wanted = new StoreRevocations(store).listed(hosts.entries()).keySet();
         if (own.filter(list -> works(list) && serials(entriesOf(list)).containsAll(wanted))
                 .isPresent()) {
             return StepState.done();
         }
         Set<String> onlyHere = new HashSet<>(wanted);
         onlyHere.removeAll(serials(hosts.entries()));
-        Optional<StepState> refusal = onlyHere.isEmpty() ? Optional.empty() : lockout(onlyHere);
+        Optional<StepState> refusal = recovering || onlyHere.isEmpty() ? Optional.empty() : lockout(onlyHere);
         String problem = own.isEmpty() ? "is missing" : "is out of date";
         return refusal.orElseGet(() -> StepState.needed(
                 "the revocation list " + problem,
@@ -124,37 +121,21 @@ public record CopyRevocationList(
 
     /** Earlier releases could record a revocation on this machine alone, even that of a certificate in use. */
     private Optional<StepState> lockout(Set<String> serials) throws InterruptedException {
-        List<String> clients = member.spec().certificates().clients();
-        for (CertificateRequest request :
-                new ClusterCertificates(member.spec()).plan().requests()) {
-            boolean needed = request.profile() != CertificateProfile.CLIENT || clients.indexOf(request.name()) == 0;
-            if (needed
-                    && store.find(request.name())
-                            .filter(issued ->
-                                    serials.contains(issued.certificate().serialText()))
-                            .isPresent()
-                    && store.missing(List.of(request)).isEmpty()) {
-                return Optional.of(inUse(request.name(), request.name()));
-            }
-        }
-        for (NodeLayout layout : recovering ? List.<NodeLayout>of() : everybody()) {
+        for (NodeLayout layout : everybody()) {
             for (Setting file : List.of(Setting.CERT_FILE, Setting.PEER_CERT_FILE)) {
                 if (layout.joined()
                         && new CertificatesInUse(layout)
                                 .chain(file)
                                 .filter(chain -> serials.contains(chain.leaf().serialText()))
                                 .isPresent()) {
-                    return Optional.of(inUse("that is installed on " + layout.name(), "--all"));
+                    return Optional.of(StepState.blocked(
+                            "the certificate that is installed on %s is revoked but still needed, so the members would refuse it"
+                                    .formatted(layout.name()),
+                            "first run 'pki renew --all --new-key --install'"));
                 }
             }
         }
         return Optional.empty();
-    }
-
-    private StepState inUse(String certificate, String argument) {
-        return StepState.blocked(
-                "the certificate %s is revoked but still needed, so the members would refuse it".formatted(certificate),
-                "first run 'pki renew %s --new-key%s'".formatted(argument, recovering ? "" : " --install"));
     }
 
     private List<NodeLayout> everybody() {

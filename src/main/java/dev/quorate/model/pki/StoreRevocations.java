@@ -184,14 +184,9 @@ public record StoreRevocations(PkiStore store) {
     }
 
     /**
-     * A list with all revocations that this store knows, possibly none, for a host that has no list. Changes nothing and needs no
+     * A list for a host, with the entries of {@code others} and all revocations that this store knows. Changes nothing and needs no
      * passphrase: if the CA's key cannot be read, the list is signed with a key that is thrown away.
      */
-    public byte[] current() {
-        return current(List.of());
-    }
-
-    /** The same, with the entries of other lists. */
     public byte[] current(Collection<RevocationList.Entry> others) {
         Map<String, RevocationList.Entry> all = listed(others);
         return stored().filter(list ->
