@@ -92,7 +92,7 @@ final class ChangeLock implements StepGate, AutoCloseable {
      * together, so all consoles must list the hosts in the same order.
      *
      * @throws OperatorException if another console holds the lock, or if none of the hosts can be locked. Only a recovery goes on
-     *     without hosts that do not answer
+     *     then, because the hosts may be gone or their disks full
      */
     void take(List<HostLock> hosts, Consumer<String> notes) throws InterruptedException {
         List<Answer> answers = new ArrayList<>();
@@ -140,10 +140,11 @@ final class ChangeLock implements StepGate, AutoCloseable {
         String why = first(answers, Unknown.class, _ -> true)
                 .map(unknown -> unknown.failure().what())
                 .orElse("unexpected answer");
-        boolean silent = hosts.stream().allMatch(each -> isUnreachable(each.host()));
-        if (silent && hosts.getFirst().claim().kind() == LockKind.RECOVERY) {
-            return "warning: no host responds, so this repair runs without the lock against other consoles: " + why;
+        if (hosts.getFirst().claim().kind() == LockKind.RECOVERY) {
+            return "warning: no host can be locked, so this repair runs without the lock against other consoles: "
+                    + why;
         }
+        boolean silent = hosts.stream().allMatch(each -> isUnreachable(each.host()));
         throw notLocked(
                 why,
                 silent

@@ -190,6 +190,8 @@ class ChangeLockIT {
 
         assertThatThrownBy(() -> take("ann", LockKind.CHANGE))
                 .hasMessageStartingWith("cannot lock prod against changes from other consoles on any host: ");
+        // The lock of a StatefulSet is on its volumes, which may be full.
+        take("ann", LockKind.RECOVERY).before(CHANGE);
 
         Files.delete(file("etcd3").getParent());
         assertThat(gets("ann")).isTrue();
@@ -201,7 +203,7 @@ class ChangeLockIT {
 
         take(gone(LockKind.RECOVERY)).before(CHANGE);
 
-        assertThat(notes).singleElement().asString().startsWith("warning: no host responds");
+        assertThat(notes).singleElement().asString().startsWith("warning: no host can be locked");
     }
 
     private static List<HostLock> gone(LockKind kind) {

@@ -151,10 +151,13 @@ class RevocationListIT {
     void everyReleaseReadsTheList(String version, @TempDir Path directory) throws Exception {
         try (LocalCluster single = LocalCluster.of(directory, 1).running(version)) {
             Path pki = single.known().clusterDirectory().pki();
+            Path file = Files.writeString(
+                    directory.resolve("lab.yaml"), single.known().document().text());
 
             new Program(directory)
                     .findingEtcd()
-                    .scriptSucceeds("cluster up lab --yes; pki issue --client app,leaver; pki revoke leaver");
+                    .scriptSucceeds(
+                            "cluster up --yes --file " + file + "; pki issue --client app,leaver; pki revoke leaver");
 
             assertThat(Logins.works(single, pki.resolve("app.crt"), pki.resolve("app.key")))
                     .isTrue();
