@@ -394,6 +394,14 @@ class JoiningTest {
     }
 
     @Test
+    void aPromotionFailsIfTheDataCannotBeComparedAfterIt() {
+        responding(cluster).withoutPermissions();
+
+        assertThatThrownBy(promotion(cluster)::apply)
+                .hasMessageContainingAll("not known whether etcd4 has the same data", "could not be removed");
+    }
+
+    @Test
     void aVoterOfAnInterruptedRunIsNotAcceptedWithoutAComparison() throws Exception {
         host.withService("etcd", State.RUNNING);
         cluster.member(4, "etcd4", PEER, "http://e4");

@@ -84,6 +84,18 @@ class StopGuardTest {
     }
 
     @Test
+    void aRestartCountsAgainAfterAPauseInItsPreparation() {
+        clocks.beforeAction = () -> {
+            clocks.pass(0, 60);
+            members.answering("http://e3", 3, 0, 100);
+        };
+
+        assertThatThrownBy(step("restart")::apply).hasMessageContaining("no quorum without this member");
+
+        assertThat(host.changes()).isEmpty();
+    }
+
+    @Test
     void aCountThatWaitsForASilentMemberIsMadeOnlyOnce() throws Exception {
         members.member(4, "etcd4", "http://e4");
 
@@ -160,6 +172,7 @@ class StopGuardTest {
     private static final class Clocks implements Sleeper {
 
         Runnable afterFirstCheck = () -> {};
+        Runnable beforeAction = () -> {};
         private int readings;
         private long nanos;
         private long millis;
@@ -181,6 +194,8 @@ class StopGuardTest {
         public long currentTimeMillis() {
             if (++readings == 2) {
                 afterFirstCheck.run();
+            } else if (readings == 3) {
+                beforeAction.run();
             }
             return millis;
         }

@@ -1,9 +1,11 @@
 package dev.quorate.feature.admin.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.time.Polling;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;
@@ -48,6 +50,31 @@ class DefragmentMemberTest {
                 step("b", cluster, POLICY),
                 "no quorum without this member: 1 of 3 voting members would be healthy, and 2 are required");
         assertThat(step("b", cluster, outage).inspect()).isInstanceOf(StepState.Needed.class);
+    }
+
+    @Test
+    void countsTheVotesAgainAfterASuspend() {
+        FakeCluster cluster =
+                three().answering(A, 1, 1, 9).answering(B, 2, 1, 9).answering(C, 3, 1, 9);
+        Sleeper suspended = new Sleeper() {
+            private int readings;
+
+            @Override
+            public void sleep(Duration duration) {}
+
+            /** The first check reads the clock twice. */
+            @Override
+            public long currentTimeMillis() {
+                if (++readings <= 2) {
+                    return 0;
+                }
+                cluster.answering(C, 3, 0, 9);
+                return 60_000;
+            }
+        };
+
+        assertThatThrownBy(step("b", cluster, POLICY, suspended)::apply)
+                .hasMessageContaining("no quorum without this member");
     }
 
     @Test
@@ -113,13 +140,17 @@ class DefragmentMemberTest {
     }
 
     private static DefragmentMember step(String member, FakeCluster cluster, DefragPolicy policy) {
+        return step(member, cluster, policy, _ -> {});
+    }
+
+    private static DefragmentMember step(String member, FakeCluster cluster, DefragPolicy policy, Sleeper clocks) {
         EtcdSettings settings = new EtcdSettings(
                 List.of(),
                 EtcdSettings.Tls.NONE,
                 Optional.empty(),
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
-        Polling polling = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
+        Polling polling = new Polling(clocks, Duration.ofSeconds(1), Duration.ofSeconds(1));
         return new DefragmentMember(
                 member, new RunningCluster("test", _ -> cluster, settings, polling), policy, () -> true);
     }

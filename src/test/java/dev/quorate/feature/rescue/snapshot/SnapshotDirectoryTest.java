@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -166,6 +167,19 @@ class SnapshotDirectoryTest {
         assertThat(list())
                 .extracting(StoredSnapshot::name)
                 .containsExactly("newest.db", "before-second-loss.db", "before-loss.db");
+    }
+
+    @Test
+    void theManifestOfASaveDoesNotReplaceSomebodysJsonFile() throws Exception {
+        save("one.db", "prod", 1);
+        String own = "{\"port\":8080}";
+        Path json = Files.writeString(home.resolve("app.json"), own);
+        List<String> notes = new ArrayList<>();
+
+        list().getFirst().manifest().orElseThrow().writeBeside(home.resolve("app"), notes::add);
+
+        assertThat(json).hasContent(own);
+        assertThat(notes).singleElement().asString().contains("has no manifest");
     }
 
     @Test
