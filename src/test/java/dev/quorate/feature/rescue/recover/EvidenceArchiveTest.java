@@ -3,9 +3,18 @@ package dev.quorate.feature.rescue.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.diagnosis.collect.AssessedCluster;
 import dev.quorate.diagnosis.rules.BrokenCluster;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.session.audit.HarmlessText;
+import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.etcd.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +63,46 @@ class EvidenceArchiveTest {
                 .contains("etcd2", "cluster up prod");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
+    }
+
+    @Test
+    void noFileOfTheArchiveHasASecretOfAHost() throws Exception {
+        KnownCluster known = KnownCluster.of(
+                ClusterDocument.parse(
+                        directory.resolve("cluster.yaml"), "{name: prod, members: [{name: etcd1, address: 10.0.0.1}]}"),
+                new ClusterDirectory(directory.resolve("prod")));
+        FakeHost host = new FakeHost("etcd1")
+                .withService("etcd", ServiceStatus.State.RUNNING)
+                .answeringBeginning("ls", "")
+                .withLog("+ etcdctl --user root:Zq7 get a")
+                .withFile(known.spec().service().file(), "Environment=ETCDCTL_USER=root:Zq7", FileAccess.PUBLIC);
+        ClusterHosts hosts = _ -> new ClusterHosts.Hosts() {
+            @Override
+            public Host of(NodeSpec member) {
+                return host;
+            }
+
+            @Override
+            public void close() {}
+        };
+        AssessedCluster cluster = new AssessedCluster(
+                "prod",
+                "",
+                Optional.of(known),
+                Optional.empty(),
+                Optional.empty(),
+                settings(),
+                Optional.empty(),
+                Optional.empty());
+        Path file = directory.resolve("a.tar.gz");
+
+        new EvidenceArchive(hosts, Clock.systemUTC(), Clock.systemUTC())
+                .save(cluster, new BrokenCluster().serving("no login with Zq7").assessment(), file);
+
+        assertThat(Shell.run(directory, List.of("tar", "-tzf", file.toString())))
+                .contains("log.txt", "etcd.service");
+        assertThat(Shell.run(directory, List.of("tar", "-xOzf", file.toString())))
+                .doesNotContain("Zq7");
     }
 
     @Test
