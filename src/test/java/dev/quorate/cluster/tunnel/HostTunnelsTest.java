@@ -37,6 +37,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +69,7 @@ class HostTunnelsTest {
         volatile boolean listens = true;
         volatile boolean mayAsk;
         volatile int serverPort;
+        volatile Optional<InetSocketAddress> sshd = Optional.empty();
 
         @Override
         public boolean isLoggedIn() {
@@ -76,7 +78,7 @@ class HostTunnelsTest {
 
         @Override
         public Optional<InetSocketAddress> sshd() {
-            return Optional.empty();
+            return sshd;
         }
 
         @Override
@@ -121,6 +123,19 @@ class HostTunnelsTest {
     @AfterEach
     void close() {
         programs.forEach(HostTunnels::close);
+    }
+
+    @Test
+    void aHostBehindAnAliasIsTriedWhereSshConnects() throws Exception {
+        describe("host: alias.invalid");
+        var routes = client(TunnelMode.AUTO).fallback();
+
+        try (var sshd = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            host.sshd = Optional.of(InetSocketAddress.createUnresolved("127.0.0.1", sshd.getLocalPort()));
+            assertThat(routes.mayLogIn(first, Duration.ofSeconds(10))).isTrue();
+        }
+        host.sshd = Optional.of(InetSocketAddress.createUnresolved("127.0.0.2", port));
+        assertThat(routes.mayLogIn(first, Duration.ofSeconds(10))).isFalse();
     }
 
     @Test
