@@ -62,7 +62,7 @@ class DefragmentMemberTest {
             @Override
             public void sleep(Duration duration) {}
 
-            /** The first check reads the clock twice. */
+            // The first check reads the clock twice.
             @Override
             public long currentTimeMillis() {
                 if (++readings <= 2) {
