@@ -208,13 +208,15 @@ class QuotedLogsTest {
     }
 
     @Test
-    void looksAgainAtAMemberThatRunsOnlyForAMoment() {
+    void looksAgainIfMembersRunAndNoneAnswers() {
         assertThat(new BrokenCluster()
                         .unanswering(MemberFixtures.restarting(PEM))
                         .assessment()
                         .mayBeOutdated())
                 .isTrue();
         assertThat(new BrokenCluster().unanswering().assessment().mayBeOutdated())
+                .isTrue();
+        assertThat(new BrokenCluster().serving().serving().serving().assessment().mayBeOutdated())
                 .isFalse();
     }
 
