@@ -65,8 +65,9 @@ final class DataDetectors {
      */
     private static Optional<Long> revisionOf(ClusterEvidence evidence, MemberEvidence member, long majority) {
         MemberCondition condition = evidence.conditionOf(member);
+        boolean halfLacksWrites = evidence.client().serving().hashes().gap().affectsHalf();
         if (condition == MemberCondition.SERVES) {
-            return evidence.client().serving().hashes().gap().affectsHalf()
+            return halfLacksWrites
                     ? member.state()
                             .flatMap(MemberState::status)
                             .map(status -> status.header().revision())
@@ -76,8 +77,9 @@ final class DataDetectors {
         return member.data()
                 .filter(data -> data.startable() || data.part().isPresent())
                 .map(data -> data.startable() ? data.revision() : data.highestRevision())
-                .filter(revision ->
-                        evidence.fallenFrom().isPresent() || (idle && RevisionRecord.isFarLess(majority, revision)));
+                .filter(revision -> halfLacksWrites
+                        || evidence.fallenFrom().isPresent()
+                        || (idle && RevisionRecord.isFarLess(majority, revision)));
     }
 
     private static Problem held(long majority, Holder holder) {

@@ -105,6 +105,15 @@ class OlderDataTest {
     }
 
     @Test
+    void continuesFromADamagedMemberThatHasMoreThanAllThatServe() {
+        var gap = new RevisionGap(100, Map.of(new Endpoint("10.0.0.2:2379"), 99L), 2);
+
+        assertThat(commands(two.withDatabaseOnly(500).with(new MemberHashes(99, Map.of(), gap, List.of()))))
+                .contains("recover force-new-cluster prod --from etcd3")
+                .doesNotContain("recover force-new-cluster prod --from etcd1");
+    }
+
+    @Test
     void keepsTheOriginalMemberAfterANewClusterHasPassedItsRevision() {
         DataDirectory kept = MemberFixtures.dataAt(3, 50, 10).orElseThrow();
         var original = new DataDirectory(

@@ -216,7 +216,12 @@ class QuotedLogsTest {
                 .isTrue();
         assertThat(new BrokenCluster().unanswering().assessment().mayBeOutdated())
                 .isTrue();
-        assertThat(new BrokenCluster().serving().serving().serving().assessment().mayBeOutdated())
+        assertThat(new BrokenCluster()
+                        .serving()
+                        .serving()
+                        .serving()
+                        .assessment()
+                        .mayBeOutdated())
                 .isFalse();
     }
 

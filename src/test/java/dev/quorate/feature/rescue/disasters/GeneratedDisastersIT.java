@@ -41,6 +41,7 @@ class GeneratedDisastersIT {
                 355653,
                 478699,
                 573058,
+                672500,
                 700669));
     }
 }
