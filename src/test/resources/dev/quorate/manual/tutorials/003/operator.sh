@@ -52,8 +52,8 @@ same "keys after the name" "$(keys /)" 0
 # What the tutorial's cheat sheet has wrong.
 holds "put --ttl" "$QUORATE" put --ttl 60 /sheet/one 1
 holds "it has a lease" grep -q '"lease":[1-9]' <("$QUORATE" get /sheet/one -w json)
-same "delete" "$("$QUORATE" delete /sheet/one 2>/dev/null)" 1
-holds "delete says what it is" grep -q 'the command for delete is "del"' <("$QUORATE" delete /sheet/one 2>&1)
+holds "delete names the command" grep -q 'run del KEY' <("$QUORATE" delete /sheet/one 2>&1)
+same "del" "$("$QUORATE" del /sheet/one)" 1
 
 names=()
 for each in 1 2 3 4 5 6; do names+=("k8s0etcd$each" "k8s0etcd$each.kloud.lan"); done
