@@ -211,6 +211,14 @@ public record Adoption(ClusterSpec spec, List<String> remarks, boolean complete,
     private static void faults(FoundMember found, List<String> remarks) {
         String name = found.member().name();
         found.found().faults().forEach(fault -> remarks.add(name + ": " + fault));
+        found.mistakes()
+                .forEach((setting, wrong) ->
+                        remarks.add("%s: %s is %s on the host, which cannot work, so the cluster file has %s"
+                                .formatted(
+                                        name,
+                                        setting.flag(),
+                                        wrong.isEmpty() ? "not set" : wrong,
+                                        found.setting(setting).orElseThrow())));
         if (found.isPod()) {
             return; // the rest is how kubeadm sets up every member
         }

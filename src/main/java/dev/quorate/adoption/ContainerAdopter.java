@@ -108,7 +108,7 @@ record ContainerAdopter(Function<NodeSpec, Host> hosts, Optional<String> wanted,
                 member.data().ifPresent(data::add);
             }
         }
-        return FoundMembership.lists(data.stream()).findFirst().orElse(List.of());
+        return Roster.lists(data.stream()).findFirst().orElse(List.of());
     }
 
     /** The peer URLs by member name: from the member list, or else from {@code initial-cluster}. */

@@ -17,6 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
  *
  * @param member its name, its address and how to reach its host
  * @param certificates the certificates that could be read, by path
+ * @param mistakes the values on its host of the settings that {@code found} has corrected; empty for one that is not set
  * @param unmanageable why its files must not be changed; empty if they explain how it runs
  */
 record FoundMember(
@@ -33,7 +36,8 @@ record FoundMember(
         FoundSettings found,
         Map<Path, CertificateChain> certificates,
         FoundHost host,
-        Optional<String> unmanageable) {
+        Optional<String> unmanageable,
+        Map<Setting, String> mistakes) {
 
     FoundMember {
         certificates = Map.copyOf(certificates);
@@ -45,11 +49,21 @@ record FoundMember(
             FoundSettings found,
             Map<Path, CertificateChain> certificates,
             FoundHost host) {
-        this(member, unit, found, certificates, host, Optional.empty());
+        this(member, unit, found, certificates, host, Optional.empty(), Map.of());
     }
 
     FoundMember as(NodeSpec other) {
-        return new FoundMember(other, unit, found, certificates, host, unmanageable);
+        return new FoundMember(other, unit, found, certificates, host, unmanageable, mistakes);
+    }
+
+    /** With the {@code right} values, which can also give it another address. */
+    FoundMember corrected(Map<Setting, String> right, NodeSpec reached) {
+        Map<Setting, String> wrong = new TreeMap<>();
+        right.keySet().forEach(setting -> wrong.put(setting, setting(setting).orElse("")));
+        var settings = new FoundSettings(
+                found.form(), found.settings().withAll(right), found.others(), List.of(), Set.of(), found.keeper());
+        NodeSpec named = NodeSpec.of(member.name(), reached.address()).withSsh(reached.ssh());
+        return new FoundMember(named, unit, settings, certificates, host, unmanageable, wrong).placed();
     }
 
     boolean isPod() {
@@ -138,7 +152,7 @@ record FoundMember(
         return setting(port.authority()).isPresent() || isOn(port.verifies()) ? TlsMode.MUTUAL : TlsMode.SERVER_ONLY;
     }
 
-    private boolean isOn(Setting setting) {
+    boolean isOn(Setting setting) {
         return setting(setting).filter("true"::equals).isPresent();
     }
 
@@ -233,23 +247,5 @@ record FoundMember(
                             .formatted(unit.file()));
         }
         return this;
-    }
-
-    /** Whether an entry of {@code initial-cluster} cannot stand for a further member: it has no usable name, or this member's URL. */
-    boolean isMisnamedAs(String name, String url) {
-        return !NodeSpec.isValidName(name)
-                || (!name.equals(member.name())
-                        && list(Setting.INITIAL_ADVERTISE_PEER_URLS).contains(url));
-    }
-
-    /** The names that its {@code initial-cluster} has for the address at which its host was reached. */
-    List<String> namesOfItsHost() {
-        return list(Setting.INITIAL_CLUSTER).stream()
-                .map(entry -> entry.strip().split("=", 2))
-                .filter(parts -> FoundUrl.parse(parts[parts.length - 1])
-                        .filter(url -> url.host().equals(member.sshHost()))
-                        .isPresent())
-                .map(parts -> parts[0])
-                .toList();
     }
 }

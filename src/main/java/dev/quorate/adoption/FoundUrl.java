@@ -22,6 +22,29 @@ record FoundUrl(String scheme, String host, OptionalInt port) {
         return Optional.of(new FoundUrl(url.group(1), host, port));
     }
 
+    String text() {
+        return "%s://%s%s"
+                .formatted(
+                        scheme,
+                        host.contains(":") ? "[" + host + "]" : host,
+                        port.isPresent() ? ":" + port.getAsInt() : "");
+    }
+
+    FoundUrl at(String other) {
+        return new FoundUrl(scheme, other, port);
+    }
+
+    /** Whether it has the scheme and the port of {@code other}. */
+    boolean isLike(FoundUrl other) {
+        return scheme.equals(other.scheme) && port.equals(other.port);
+    }
+
+    /** Whether both can lead to the same socket. A name may stand for any address but loopback. */
+    boolean mayBe(FoundUrl other) {
+        return isLike(other)
+                && (host.equals(other.host) || (loopback() == other.loopback() && !(isAddress() && other.isAddress())));
+    }
+
     boolean encrypted() {
         return scheme.endsWith("s");
     }

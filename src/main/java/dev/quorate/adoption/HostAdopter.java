@@ -8,9 +8,12 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.reading.ReadScope;
+import dev.quorate.cluster.node.HostAddresses;
 import dev.quorate.cluster.node.HostSettings;
 import dev.quorate.format.datadir.DataDirectories;
+import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ConfigurationSpec;
@@ -42,25 +45,29 @@ import java.util.stream.Stream;
  */
 public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit, SshSpec ssh) {
 
-    record Installed(NodeSpec reached, FoundMember member, EtcdVersion version, Optional<StoredIdentity> data) {
+    record Installed(
+            NodeSpec reached,
+            FoundMember member,
+            EtcdVersion version,
+            Optional<StoredIdentity> data,
+            HostAddresses addresses) {
 
         String name() {
             return member.member().name();
         }
 
         Installed named(String name) {
-            return new Installed(reached, member.as(member.member().withName(name)), version, data);
+            return new Installed(reached, member.as(member.member().withName(name)), version, data, addresses);
         }
 
         /** The member list in its own data. */
         List<Member> listed() {
-            return FoundMembership.lists(data.stream()).findFirst().orElse(List.of());
+            return Roster.lists(data.stream()).findFirst().orElse(List.of());
         }
 
         /** The ID is not enough, because a copy of the member's data has it too. */
         boolean is(Member entry) {
-            return hasIdOf(entry)
-                    && (entry.peerHosts().stream().anyMatch(member.member()::isAt) || listed().size() == 1);
+            return hasIdOf(entry) && (isAt(entry) || listed().size() == 1);
         }
 
         boolean hasIdOf(Member entry) {
@@ -71,8 +78,45 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
             return data.stream().allMatch(found -> found.database().isPresent() && found.revision() <= 1);
         }
 
+        /** Members announce their client URLs as soon as there is a leader. */
+        boolean hasServed() {
+            return !hasNoKeys()
+                    || listed().stream().anyMatch(entry -> !entry.clientUrls().isEmpty());
+        }
+
+        boolean hasAlwaysBeenAlone() {
+            return data.flatMap(StoredIdentity::database)
+                    .map(MemberDatabase::cluster)
+                    .filter(cluster -> cluster.members().size() == 1 && cluster.removed() == 0)
+                    .isPresent();
+        }
+
+        boolean sharesClusterWith(Installed other) {
+            return data.isPresent()
+                    && data.map(StoredIdentity::clusterId).equals(other.data.map(StoredIdentity::clusterId));
+        }
+
+        /** Whether its cluster has a member on the host of {@code other}, which has the data of another cluster. */
+        boolean claims(Installed other) {
+            return listed().size() > 1
+                    && !sharesClusterWith(other)
+                    && listed().stream().anyMatch(other::isAt);
+        }
+
+        /** Settings can have been copied from another host, so an address in them counts only if etcd can listen there. */
         boolean isAt(Member entry) {
-            return entry.peerHosts().contains(reached.address());
+            boolean listens =
+                    member.urls(Setting.LISTEN_PEER_URLS).stream().noneMatch(url -> addresses.cannotBind(url.host()));
+            return entry.peerHosts().stream()
+                    .anyMatch(host -> host.equals(reached.address())
+                            || addresses.has(host)
+                            || (listens && member.member().isAt(host)));
+        }
+
+        boolean usesOwnAddress() {
+            return Stream.of(Setting.LISTEN_PEER_URLS, Setting.INITIAL_ADVERTISE_PEER_URLS)
+                    .flatMap(setting -> member.urls(setting).stream())
+                    .anyMatch(url -> addresses.has(url.host()));
         }
     }
 
@@ -122,23 +166,47 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
             found.addAll(besideUnusable(given, untried, failures, mayGuess));
         }
         found.addAll(formerPeers(found, untried));
-        List<NodeSpec> next;
-        do {
-            next = untried.apply(missing(found).stream().map(NodeSpec::address));
-            found.addAll(inspect(next, mainUnit(found), failures));
-            if (next.isEmpty()) {
-                next = untried.apply(resolved(missing(found), found).stream().map(NodeSpec::sshHost));
-                found.addAll(inspect(next, mainUnit(found), failures));
-            }
-        } while (!next.isEmpty());
         Map<String, OperatorException> unchecked = new ConcurrentSkipListMap<>();
-        found.addAll(unstarted(found, untried, unchecked));
-        found.addAll(confirmed(found, untried));
-        List<NodeSpec> moved = new ArrayList<>(missing(found));
-        found.addAll(atConfiguredAddresses(found, untried));
-        moved.removeAll(missing(found));
-        moved.forEach(member -> failures.remove(member.address()));
-        return withUnchecked(adoption(name, found, login, failures), unchecked);
+        for (int known = 0; known < found.size(); ) {
+            known = found.size();
+            found.addAll(further(found, untried, failures, unchecked));
+        }
+        List<Installed> machines = DistinctMachines.of(found, hosts);
+        List<NodeSpec> bare = new Roster(machines)
+                .awaited().stream()
+                        .filter(node -> Optional.ofNullable(unchecked.get(node.address()))
+                                .filter(why -> why.failure().refusal() == Refusal.NO_ETCD)
+                                .isPresent())
+                        .toList();
+        bare.forEach(node -> failures.put(node.address(), Objects.requireNonNull(unchecked.remove(node.address()))));
+        Set<String> needed = new HashSet<>();
+        Stream.of(given, bare, missing(machines), resolved(missing(machines), machines))
+                .flatMap(List::stream)
+                .forEach(node -> needed.add(node.address()));
+        failures.keySet().retainAll(needed);
+        return withUnchecked(adoption(name, machines, bare, login, failures), machines, unchecked);
+    }
+
+    /** One round of visits: to the hosts of the members, or else to those that are only hinted at. */
+    private List<Installed> further(
+            List<Installed> found,
+            Function<Stream<String>, List<NodeSpec>> untried,
+            Map<String, OperatorException> failures,
+            Map<String, OperatorException> unchecked)
+            throws InterruptedException {
+        var roster = new Roster(List.copyOf(found));
+        List<Installed> more =
+                inspect(untried.apply(roster.unvisited().stream().map(NodeSpec::address)), mainUnit(found), failures);
+        if (more.isEmpty()) {
+            Stream<String> addresses =
+                    resolved(roster.unvisited(), found).stream().map(NodeSpec::sshHost);
+            more = inspect(untried.apply(addresses), mainUnit(found), failures);
+        }
+        return more.isEmpty()
+                ? inspect(untried.apply(roster.hints()), mainUnit(found), unchecked).stream()
+                        .filter(roster::belongs)
+                        .toList()
+                : more;
     }
 
     private List<Installed> onGivenHosts(List<NodeSpec> given, Map<String, OperatorException> failures)
@@ -159,9 +227,6 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 failures.put(node.address(), new FailedStarts(List.of(hosts.apply(node)), unit).explain(failure));
             }
         }
-        if (!found.isEmpty()) {
-            DistinctNames.require(new FoundMembership(found).members(), hosts);
-        }
         return found;
     }
 
@@ -173,66 +238,23 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 "restore its settings from a backup, or copy those of another member and adapt the name, URLs and certificate paths");
     }
 
-    private static Adoption withUnchecked(Adoption adoption, Map<String, OperatorException> unchecked) {
+    private static Adoption withUnchecked(
+            Adoption adoption, List<Installed> found, Map<String, OperatorException> unchecked) {
+        List<String> unstarted = new Roster(found)
+                .list().listed().stream()
+                        .filter(member -> !member.started())
+                        .flatMap(member -> member.peerHosts().stream())
+                        .toList();
         Adoption result = adoption;
         for (Map.Entry<String, OperatorException> host : unchecked.entrySet()) {
-            result = result.and("%s, the host of a member that is listed as never started, could not be inspected: %s"
-                    .formatted(host.getKey(), host.getValue().failure().what()));
+            if (unstarted.contains(host.getKey())) {
+                result = result.and(
+                        "%s, the host of a member that is listed as never started, could not be inspected: %s"
+                                .formatted(
+                                        host.getKey(), host.getValue().failure().what()));
+            }
         }
         return result;
-    }
-
-    /** The members that were added, but have no name in the list yet. One without this cluster's data must have no keys, and a known member as its peer. */
-    private List<Installed> unstarted(
-            List<Installed> found,
-            Function<Stream<String>, List<NodeSpec>> untried,
-            Map<String, OperatorException> failures)
-            throws InterruptedException {
-        List<Member> members = new FoundMembership(found).list().listed();
-        Stream<String> addresses =
-                members.stream().filter(member -> !member.started()).flatMap(member -> member.peerHosts().stream());
-        List<String> peers = members.stream()
-                .filter(Member::started)
-                .flatMap(member -> member.peerUrls().stream())
-                .toList();
-        return inspect(untried.apply(addresses), mainUnit(found), failures).stream()
-                .filter(each -> isOfCluster(each, found)
-                        || (each.hasNoKeys()
-                                && new FoundMembership(List.of(each))
-                                        .configured().stream().anyMatch(peer -> peers.containsAll(peer.peerUrls()))))
-                .toList();
-    }
-
-    /** The members that share a name, and whose data shows that they belong to the cluster. The others are reported as omitted. */
-    private List<Installed> confirmed(List<Installed> found, Function<Stream<String>, List<NodeSpec>> untried)
-            throws InterruptedException {
-        List<Member> entries = new FoundMembership(found).list().unconfirmed();
-        Stream<String> addresses = entries.stream().flatMap(member -> member.peerHosts().stream());
-        return inspect(untried.apply(addresses), mainUnit(found), new ConcurrentSkipListMap<>()).stream()
-                .filter(each -> isOfCluster(each, found) && entries.stream().anyMatch(each::is))
-                .toList();
-    }
-
-    /** Whether {@code other} has data of a cluster that one of the members {@code found} belongs to. */
-    private static boolean isOfCluster(Installed other, List<Installed> found) {
-        return found.stream()
-                .flatMap(each -> each.data().stream())
-                .anyMatch(known -> other.data()
-                        .filter(data -> data.clusterId() == known.clusterId())
-                        .isPresent());
-    }
-
-    /** The missing members that have moved to the addresses in {@code initial-cluster}. That may be out of date, so their data must fit. */
-    private List<Installed> atConfiguredAddresses(
-            List<Installed> found, Function<Stream<String>, List<NodeSpec>> untried) throws InterruptedException {
-        Set<String> missing = missing(found).stream().map(NodeSpec::name).collect(Collectors.toSet());
-        Stream<String> addresses = Adopter.nodes(new FoundMembership(found).configured(), Map.of()).stream()
-                .filter(node -> missing.contains(node.name()))
-                .map(NodeSpec::address);
-        // A member that is not found there stays among the missing ones, which are reported.
-        return inspect(untried.apply(addresses), mainUnit(found), new ConcurrentSkipListMap<>()).stream()
-                .filter(each -> missing.contains(each.member().member().name()) && isOfCluster(each, found))
-                .toList();
     }
 
     private List<NodeSpec> resolved(List<NodeSpec> members, List<Installed> found) throws InterruptedException {
@@ -330,30 +352,34 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         return peers;
     }
 
+    /** @param bare members that were added, and whose hosts have no etcd */
     private Adoption adoption(
-            String name, List<Installed> found, SshSpec login, Map<String, OperatorException> failures)
+            String name,
+            List<Installed> found,
+            List<NodeSpec> bare,
+            SshSpec login,
+            Map<String, OperatorException> failures)
             throws InterruptedException {
-        var membership = new FoundMembership(found);
+        var membership = new Roster(found);
         found.forEach(each -> membership
                 .displaced(each)
                 .ifPresent(member -> failures.put(each.reached().address(), displaced(member, each))));
-        Map<String, Installed> byName = new TreeMap<>();
-        for (Installed each : membership.members()) {
-            each.member().requireValidName();
-            byName.putIfAbsent(each.name(), each);
-        }
+        List<Roster.Row> rows = membership.rows().stream()
+                .sorted(Comparator.comparing(row -> row.etcd().name()))
+                .toList();
         List<Host> inspected =
-                byName.values().stream().map(Installed::reached).map(hosts).toList();
-        List<FoundMember> members = ParallelWork.onHosts(
-                List.copyOf(byName.values()),
-                each -> each.member().as(NameLookup.reachable(each.member().member(), inspected)));
-        EtcdVersion oldest = byName.values().stream()
-                .map(Installed::version)
+                rows.stream().map(row -> hosts.apply(row.etcd().reached())).toList();
+        List<FoundMember> members = ParallelWork.onHosts(rows, row -> {
+            FoundMember right = new Corrections(rows, hosts).of(row);
+            return right.as(NameLookup.reachable(right.member(), inspected));
+        });
+        EtcdVersion oldest = rows.stream()
+                .map(row -> row.etcd().version())
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         Adoption adoption =
                 new RoundTrip(members, inspected).check(Adoption.of(name, members, oldest, ssh.overlaidBy(login)));
-        List<NodeSpec> unread = resolved(membership.missing(), found).stream()
+        List<NodeSpec> unread = Stream.concat(resolved(membership.missing(), found).stream(), bare.stream())
                 .map(member -> offThisMachine(member, found, failures))
                 .toList();
         // A name that did not resolve here is no failure if the host was then inspected at its address.
@@ -418,7 +444,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         NodeSpec named = NodeSpec.of(found.setting(Setting.NAME).orElse("default"), node.address())
                 .withSsh(node.ssh());
         FoundMember member = found.as(named).placed();
-        var installed = new Installed(node, member, version, data(host, member));
+        var installed = new Installed(node, member, version, data(host, member), HostAddresses.of(host));
         // A member that has really run under an unusable name gets another one from the member list.
         if (installed.listed().stream()
                 .noneMatch(entry -> installed.is(entry) && entry.name().equals(installed.name()))) {
@@ -435,11 +461,11 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
     }
 
     private static List<NodeSpec> missing(List<Installed> found) {
-        return new FoundMembership(found).missing();
+        return new Roster(found).missing();
     }
 
     /** The members that have started, for each of {@code data} that has a member list. */
     private static Stream<List<Member>> listed(Stream<StoredIdentity> data) {
-        return FoundMembership.lists(data).map(members -> new ListedMembers(members, List.of()).usable());
+        return Roster.lists(data).map(members -> new ListedMembers(members, List.of()).usable());
     }
 }

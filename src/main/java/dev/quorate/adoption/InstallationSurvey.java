@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.cluster.binary.EtcdProgram;
 import dev.quorate.cluster.container.HostContainers;
+import dev.quorate.cluster.node.HostAddresses;
 import dev.quorate.cluster.shared.HostRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ record InstallationSurvey(Host host) {
                 () -> MemberInspector.isEnabled(host, unit),
                 () -> host.files().stats(MemberInspector.MANIFESTS),
                 () -> MemberInspector.cat(host, unit),
+                () -> HostAddresses.of(host),
                 host::facts);
     }
 

@@ -71,7 +71,8 @@ record MemberInspector(Host host, EtcdVersion version) {
                 settings,
                 certificates(starter, settings),
                 surroundings(starter, settings),
-                unmanageable);
+                unmanageable,
+                Map.of());
     }
 
     /** Why the files of {@code unit} do not explain the options of its process; empty if they do. */

@@ -5,7 +5,9 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.adapter.remote.StaticPods;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.definition.MemberManifest;
 import dev.quorate.cluster.hosts.OtherEtcd;
 import dev.quorate.cluster.start.Listeners;
@@ -41,10 +43,11 @@ record PodInspector(Host host) {
             refuseWithoutUnit();
         }
         throw others.isEmpty()
-                ? OperatorException.of(
-                        ExitCode.INVALID_INPUT,
+                ? new OperatorException(new Failure(
                         host.name() + " has no service and no container that runs etcd",
-                        "if its containers were removed, as by 'docker compose down', create them again without starting them: docker compose up --no-start; if a service with another name runs etcd, specify it: --unit NAME; if a shell, an init script or an upstart job starts etcd, write a systemd unit for it, or use --endpoints instead of --hosts")
+                        "if its containers were removed, as by 'docker compose down', create them again without starting them: docker compose up --no-start; if a service with another name runs etcd, specify it: --unit NAME; if a shell, an init script or an upstart job starts etcd, write a systemd unit for it, or use --endpoints instead of --hosts",
+                        ExitCode.INVALID_INPUT,
+                        Refusal.NO_ETCD))
                 : OperatorException.of(
                         ExitCode.INVALID_INPUT, "on " + host.name() + ", " + missing.reason(), missing.hint());
     }

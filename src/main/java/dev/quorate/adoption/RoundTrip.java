@@ -14,6 +14,7 @@ import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -82,7 +83,11 @@ record RoundTrip(List<FoundMember> members, List<Host> hosts) {
         boolean computed = found.setting(Setting.NAME)
                 .filter(name -> name.matches(".*[%$].*"))
                 .isPresent();
-        FoundContent content = new FoundContent(layout, computed ? Set.of() : Set.of(Setting.NAME));
+        Set<Setting> corrected = new HashSet<>(found.mistakes().keySet());
+        if (!computed) {
+            corrected.add(Setting.NAME);
+        }
+        FoundContent content = new FoundContent(layout, corrected);
         FoundUnit stopped = unit.withProcess(Optional.empty());
         return content.hasSettings(stopped) && content.isWanted(stopped)
                 ? Optional.empty()

@@ -8,6 +8,9 @@
  * the specification does not reproduce it. If a host could not be read, or an earlier release wrote the cluster file, {@link
  * dev.quorate.adoption.CheckAdoption} makes that comparison before a plan writes to the host.
  *
+ * <p>Without an answer from etcd, the {@link dev.quorate.adoption.Roster} matches hosts with the member list in their data. {@link
+ * dev.quorate.adoption.Corrections} replaces URLs that cannot work, so that a repair can take the specification as its goal.
+ *
  * <p>{@link dev.quorate.adoption.MemberFiles} does the same with local files that were written for hosts. What only a
  * host could report is set as for a new cluster.
  *

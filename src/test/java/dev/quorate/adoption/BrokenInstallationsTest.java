@@ -15,8 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class BrokenInstallationsTest {
 
@@ -49,12 +47,5 @@ class BrokenInstallationsTest {
                         ConfigurationForm.YAML_FILE, settings, Map.of(), List.of(), Set.of(), Optional.empty()),
                 Map.of(),
                 null);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"%m, 2, true", "b, 1, true", "a, 1, false", "b, 2, false"})
-    void aWrongNameInInitialClusterIsNoFurtherMember(String name, int host, boolean wrong) {
-        assertThat(member("a", "10.0.0.1").isMisnamedAs(name, "http://10.0.0." + host + ":2380"))
-                .isEqualTo(wrong);
     }
 }

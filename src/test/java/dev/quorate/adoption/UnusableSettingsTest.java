@@ -73,15 +73,4 @@ class UnusableSettingsTest {
                         () -> member("'--name=\"a\"' '--data-dir=\"/d\"'", "").requireIdentity("h"))
                 .hasMessageContaining("receives quotes as part of name, data-dir");
     }
-
-    @Test
-    void aCopiedNameIsBlamedOnTheHostThatHasAnotherInTheList() {
-        FoundMember first = member("--name=a --initial-cluster=a=http://h:2380,b=http://i:2380", "");
-
-        assertThatThrownBy(() -> DistinctNames.requireNotCopied(List.of(first, first.as(NodeSpec.of("a", "i")))))
-                .hasMessageContaining("etcd on i has the name a")
-                .hasMessageContaining("lists this host as b");
-        assertThatCode(() -> DistinctNames.requireNotCopied(List.of(first, first.as(NodeSpec.of("renamed", "i")))))
-                .doesNotThrowAnyException();
-    }
 }

@@ -64,6 +64,7 @@ public record Failure(String what, Hint next, ExitCode exitCode, Refusal refusal
                     VOLUME_IN_USE,
                     NO_VOLUME,
                     NO_NODE,
+                    NO_ETCD,
                     NOT_LOGGED_IN,
                     WRONG_PASSWORD,
                     NOT_PERMITTED,

@@ -65,6 +65,8 @@ public enum Refusal {
     LEARNER_BEHIND,
     /** The member cannot be promoted, because it is not a learner. */
     NO_LEARNER,
+    /** The host responds, and has neither a service nor a program of etcd. */
+    NO_ETCD,
     /** The requested revision has been compacted. */
     COMPACTED;
 

@@ -7,6 +7,7 @@ import dev.quorate.base.job.Tolerated;
 import dev.quorate.base.reading.ReadScope;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.membership.JoiningMember;
+import dev.quorate.cluster.node.HostAddresses;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.start.Listeners;

@@ -3,6 +3,7 @@ package dev.quorate.change.identity;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.membership.JoiningMember;
+import dev.quorate.cluster.node.HostAddresses;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import java.net.URI;

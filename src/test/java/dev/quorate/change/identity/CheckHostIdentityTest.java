@@ -20,6 +20,7 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.membership.JoiningMember;
+import dev.quorate.cluster.node.HostAddresses;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Plan;

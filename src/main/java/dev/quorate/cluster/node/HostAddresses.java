@@ -1,4 +1,4 @@
-package dev.quorate.change.identity;
+package dev.quorate.cluster.node;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellScript;
@@ -15,22 +15,22 @@ import java.util.stream.Collectors;
  * @param assigned empty if the host has no program that lists them
  * @param bindsAny whether a process may listen at other addresses too
  */
-record HostAddresses(Set<InetAddress> assigned, boolean bindsAny) {
+public record HostAddresses(Set<InetAddress> assigned, boolean bindsAny) {
 
-    static final ShellScript SCRIPT = ShellScript.file("own-addresses", "list the host's addresses");
+    public static final ShellScript SCRIPT = ShellScript.file("own-addresses", "list the host's addresses");
 
-    static HostAddresses of(Host host) throws InterruptedException {
+    public static HostAddresses of(Host host) throws InterruptedException {
         List<String> words = List.of(host.output(SCRIPT.reads()).split("\\s+"));
         return new HostAddresses(
                 words.stream().flatMap(word -> parse(word).stream()).collect(Collectors.toSet()),
                 words.contains("any"));
     }
 
-    boolean has(String address) {
+    public boolean has(String address) {
         return parse(address).filter(assigned::contains).isPresent();
     }
 
-    boolean cannotBind(String address) {
+    public boolean cannotBind(String address) {
         return !assigned.isEmpty() && !bindsAny && parse(address).isPresent() && !has(address);
     }
 

@@ -1,0 +1,69 @@
+package dev.quorate.adoption;
+
+import dev.quorate.adapter.etcd.PortState;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.cluster.start.Listeners;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.NodeSpec;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Gives each row of a {@link Roster} the URLs with which it can work, so that a cluster file never records a mistake as the goal. */
+record Corrections(List<Roster.Row> rows, Function<NodeSpec, Host> hosts) {
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The member of {@code row} as it should be. */
+    FoundMember of(Roster.Row row) throws InterruptedException {
+        FoundMember member = row.etcd().member();
+        if (member.isPod() || member.unmanageable().isPresent()) {
+            return member;
+        }
+        Map<Setting, String> corrected = new TreeMap<>();
+        for (FoundPort.Kind kind : FoundPort.Kind.values()) {
+            corrected.putAll(of(new FoundPort(kind, row)));
+        }
+        return corrected.isEmpty()
+                ? member
+                : member.corrected(corrected, row.etcd().reached());
+    }
+
+    /** What all members have in common is taken to be intended, as with NAT or a proxy. */
+    private Map<Setting, String> of(FoundPort port) throws InterruptedException {
+        List<FoundPort> others = others(port);
+        Optional<FoundPort> model =
+                others.stream().filter(other -> other.works(others(other))).findFirst();
+        if (port.works(others) || (model.isEmpty() && !others.isEmpty()) || isForwarded(port)) {
+            return Map.of();
+        }
+        return port.corrections(others, model);
+    }
+
+    private List<FoundPort> others(FoundPort port) {
+        return rows.stream()
+                .filter(other -> !other.equals(port.row()))
+                .map(other -> new FoundPort(port.kind(), other))
+                .toList();
+    }
+
+    /** Whether something other than its etcd accepts connections at the advertised URL. */
+    private boolean isForwarded(FoundPort port) throws InterruptedException {
+        FoundUrl url = port.advertised();
+        HostAdopter.Installed etcd = port.row().etcd();
+        if (!port.mayBeForwarded() || url.loopback() || url.everywhere()) {
+            return false;
+        }
+        URI socket = URI.create(url.at(url.isAddress() ? url.host() : "0.0.0.0").text());
+        Listeners listeners = Listeners.of(hosts.apply(etcd.reached()));
+        return listeners.taken(socket)
+                ? listeners
+                        .holdersBesides(Optional.of(etcd.member().unit().name() + ".service"), List.of(socket))
+                        .isPresent()
+                : PortState.of(url.host(), url.port().orElseThrow(), CONNECT_TIMEOUT) == PortState.OPEN;
+    }
+}

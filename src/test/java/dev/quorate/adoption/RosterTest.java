@@ -1,0 +1,191 @@
+package dev.quorate.adoption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adoption.HostAdopter.Installed;
+import dev.quorate.cluster.node.HostAddresses;
+import dev.quorate.format.datadir.MemberDatabase;
+import dev.quorate.format.datadir.StoredIdentity;
+import dev.quorate.format.store.StoredCluster;
+import dev.quorate.model.nodeconfig.ConfigurationForm;
+import dev.quorate.model.nodeconfig.FoundSettings;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.testing.FakeHost;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Member N is at 10.0.0.N. The initial cluster calls the members a, b and c. */
+class RosterTest {
+
+    @Test
+    void twoMembersOfOneNameAreBothFound() {
+        List<Member> listed = listed("b", "b", "c");
+        Installed first = installed(1, "b", 0xc1, listed);
+        var both = new Roster(List.of(first, installed(2, "b", 0xc1, listed)));
+
+        assertThat(new Roster(List.of(first)).missing())
+                .containsExactly(NodeSpec.of("b", "10.0.0.2"), NodeSpec.of("c", "10.0.0.3"));
+        assertThat(both.rows()).extracting(row -> row.etcd().name()).containsExactlyInAnyOrder("a", "b");
+        assertThat(both.missing()).extracting(NodeSpec::name).containsExactly("c");
+    }
+
+    @Test
+    void anEntryThatARestoreMayHaveLeftCountsOnlyIfItsHostConfirmsIt() {
+        List<Member> listed = listed("a", "b", "c", "a");
+        Installed first = installed(1, "a", 0xc1, listed);
+
+        assertThat(new Roster(List.of(first)).missing())
+                .extracting(NodeSpec::name)
+                .containsExactly("b", "c");
+        assertThat(new Roster(List.of(first, installed(4, "a", 0xc1, listed))).rows())
+                .extracting(row -> row.etcd().name())
+                .containsExactly("a", "member-4");
+    }
+
+    @Test
+    void aNameThatNoClusterFileCanHaveIsReplaced() {
+        assertThat(new Roster(List.of(installed(1, "a", 0xc1, listed("a", "", "c", "my node")))).missing())
+                .extracting(NodeSpec::name)
+                .containsExactly("b", "c", "member-4");
+    }
+
+    @Test
+    void aMemberThatRunsAloneHidesNoOtherMember() {
+        Installed alone =
+                installed(1, "default", 0xc2, List.of(new Member(9, "default", List.of(url(1)), List.of(), false)));
+        var found = new Roster(List.of(alone, installed(2, "b", 0xc1, listed("a", "b", "c"))));
+
+        assertThat(found.rows()).extracting(row -> row.etcd().name()).containsExactly("b");
+        assertThat(found.missing()).extracting(NodeSpec::name).containsExactly("a", "c");
+    }
+
+    @Test
+    void eachMemberThatTheFileLacksIsReportedWithTheReason() {
+        var members = new ListedMembers(
+                List.of(
+                        listed("a").getFirst(),
+                        new Member(2, "", List.of("http://localhost:111111"), List.of(), false),
+                        new Member(3, "", List.of(url(3)), List.of(), true)),
+                List.of());
+
+        assertThat(members.remarks(ClusterSpec.of("prod", Adopter.nodes(members.usable(), Map.of()))))
+                .satisfiesExactly(
+                        remark -> assertThat(remark)
+                                .contains("member 2", "peer URL is invalid", "counts towards the quorum"),
+                        remark -> assertThat(remark).contains("member 3", "never started", "learner"));
+    }
+
+    @Test
+    void anAddedMemberWithoutARowIsNamedAfterItsHost() {
+        List<Member> listed = new ArrayList<>(listed("a", "b"));
+        Stream.of(3, 7).forEach(id -> listed.add(new Member(id, "", List.of(url(id)), List.of(), false)));
+
+        assertThat(new Roster(List.of(installed(1, "a", 0xc1, listed))).awaited())
+                .containsExactly(NodeSpec.of("c", "10.0.0.3"), NodeSpec.of("member-7", "10.0.0.7"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://127.0.0.1:2380, http://10.0.0.1:2380, listen-peer-urls",
+        "http://10.0.0.2:2380, http://10.0.0.1:2380, listen-peer-urls",
+        "https://10.0.0.1:2380, http://10.0.0.1:2380, listen-peer-urls",
+        "http://10.0.0.1:2380, http://10.0.0.2:2380, initial-advertise-peer-urls"
+    })
+    void aPeerUrlThatContradictsTheOtherSourcesIsCorrected(String listen, String advertise, String wrong) {
+        FoundPort port = port(FoundPort.Kind.PEERS, 1, listen, advertise);
+        FoundPort model = port(FoundPort.Kind.PEERS, 2, url(2), url(2));
+
+        assertThat(model.works(List.of(port))).isTrue();
+        assertThat(port.works(List.of(model))).isFalse();
+        assertThat(port.corrections(List.of(model), Optional.of(model)))
+                .containsExactly(Map.entry(Setting.ofFlag(wrong).orElseThrow(), url(1)));
+    }
+
+    @Test
+    void aClientPortIsOpenedToOtherHostsOnlyIfAnotherMemberHasItOpen() {
+        FoundPort port = port(FoundPort.Kind.CLIENTS, 1, "http://127.0.0.1:2379", "http://10.0.0.1:2379");
+        FoundPort open = port(FoundPort.Kind.CLIENTS, 2, "http://10.0.0.2:2379", "http://10.0.0.2:2379");
+
+        assertThat(port.corrections(List.of(), Optional.empty())).isEmpty();
+        assertThat(port.corrections(List.of(open), Optional.of(open))).containsOnlyKeys(Setting.LISTEN_CLIENT_URLS);
+    }
+
+    @Test
+    void oneMachineMayBeNamedTwiceButTwoClustersMayNotShareAName() throws Exception {
+        Installed first = installed(1, "a", 0xc1, listed("a"));
+        List<Installed> both = List.of(first, installed(2, "a", 0xc2, listed("b", "a")));
+
+        assertThat(DistinctMachines.of(both, node -> new FakeHost(node.address()).answeringBeginning("cat", "1")))
+                .containsExactly(first);
+        assertThatThrownBy(() -> DistinctMachines.of(
+                        both, node -> new FakeHost(node.address()).answeringBeginning("cat", node.address())))
+                .hasMessageContaining("may be separate clusters");
+    }
+
+    private static FoundPort port(FoundPort.Kind kind, int number, String listen, String advertise) {
+        List<Member> listed = listed("a", "b", "c");
+        Member entry = listed.get(number - 1);
+        boolean peers = kind == FoundPort.Kind.PEERS;
+        NodeSettings urls = NodeSettings.NONE
+                .with(peers ? Setting.LISTEN_PEER_URLS : Setting.LISTEN_CLIENT_URLS, listen)
+                .with(peers ? Setting.INITIAL_ADVERTISE_PEER_URLS : Setting.ADVERTISE_CLIENT_URLS, advertise);
+        return new FoundPort(
+                kind, new Roster.Row(installed(number, entry.name(), 0xc1, listed, urls), Optional.of(entry)));
+    }
+
+    private static String url(int number) {
+        return "http://10.0.0." + number + ":2380";
+    }
+
+    private static List<Member> listed(String... names) {
+        List<Member> members = new ArrayList<>();
+        for (int id = 1; id <= names.length; id++) {
+            members.add(
+                    new Member(id, names[id - 1], List.of(url(id)), List.of(url(id).replace("2380", "2379")), false));
+        }
+        return members;
+    }
+
+    private static Installed installed(int number, String name, long cluster, List<Member> listed) {
+        return installed(number, name, cluster, listed, NodeSettings.NONE);
+    }
+
+    private static Installed installed(int number, String name, long cluster, List<Member> listed, NodeSettings urls) {
+        NodeSpec node = NodeSpec.of(name, "10.0.0." + number);
+        NodeSettings settings = urls.with(Setting.NAME, name)
+                .with(Setting.INITIAL_CLUSTER, "a=%s,b=%s,c=%s".formatted(url(1), url(2), url(3)));
+        var member = new FoundMember(
+                node,
+                new FoundUnit("etcd", Path.of("/etcd.service"), ""),
+                new FoundSettings(
+                        ConfigurationForm.YAML_FILE, settings, Map.of(), List.of(), Set.of(), Optional.empty()),
+                Map.of(),
+                null);
+        var database = new MemberDatabase(
+                9,
+                Optional.empty(),
+                20_000,
+                new StoredCluster(Optional.empty(), 9, 2, listed, false, List.of(), Map.of(), List.of(), 0, 0));
+        return new Installed(
+                node,
+                member,
+                new EtcdVersion(3, 5, 30),
+                Optional.of(new StoredIdentity(listed.get(number - 1).id(), cluster, Optional.of(database))),
+                new HostAddresses(Set.of(InetAddress.ofLiteral(node.address())), false));
+    }
+}
