@@ -13,10 +13,9 @@ import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.diagnosis.check.SampleReadings;
-import dev.quorate.diagnosis.detect.Detectors;
+import dev.quorate.diagnosis.detect.CheckTable;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.reading.Readings;
-import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
@@ -174,7 +173,7 @@ class AdviceForEveryRuntimeTest {
     @ParameterizedTest
     @EnumSource
     void noActionIsOfferedWithARefusedCommand(Manager manager) {
-        var repairs = new Repairs(RandomClusters.evidence(0, cluster(manager)), Repair.NONE);
+        var repairs = new Repairs(RandomClusters.evidence(0, cluster(manager)), List.of());
         for (Action action : Action.values()) {
             Advice step = repairs.step(action, List.of("etcd1"), "recover restore a.db", "b", "c");
 
@@ -221,7 +220,7 @@ class AdviceForEveryRuntimeTest {
                 .with(RandomClusters.evidence(0, cluster(manager)).site());
         boolean upgrades = runtime(manager).owner().allows(OwnerTask.CHANGE_VERSION);
 
-        assertThat(Detectors.run(evidence).outcomes())
+        assertThat(CheckTable.outcomes(evidence))
                 .filteredOn(outcome -> outcome.id().equals("known-bug"))
                 .flatMap(outcome -> outcome.with(hints(manager)).findings())
                 .singleElement()

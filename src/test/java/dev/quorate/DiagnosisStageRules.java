@@ -49,7 +49,7 @@ abstract class DiagnosisStageRules {
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(Problems.class, Diagnosis.class, Planner.class)
-                .because("problems declare their relations in ProblemKind")
+                .because("the only relation between problems is their position in Ladder")
                 .check(PROGRAM);
     }
 
@@ -68,7 +68,7 @@ abstract class DiagnosisStageRules {
                                 && !access.getOriginOwner()
                                         .getName()
                                         .startsWith(access.getTargetOwner().getName())))
-                .because("only the table Detectors knows them all")
+                .because("only Ladder and CheckTable know them all")
                 .check(PROGRAM);
     }
 

@@ -30,6 +30,7 @@ import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.ProbeResult;
 import dev.quorate.session.health.ProbeTimeouts;
+import dev.quorate.session.health.Role;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -148,11 +149,11 @@ public record MemberSteps(
      * Restarts the member if it is outdated and does not answer. A firewall may hide members that serve from this machine, so
      * either the others must be seen to have a quorum, or its host must show that it does not listen for clients.
      */
-    public Step restartIfSilent(OperationContext cluster) {
+    public Step restartIfSilent(OperationContext cluster, boolean outage) {
         RunningCluster all = cluster.etcd();
         return new RestartUnresponsiveMember(layout.node(), cluster.etcd(List.of(layout)), () -> {
             StepState state = RestartCause.first(restartCauses()).inspect();
-            return state instanceof StepState.Needed && costsNothing(all) ? state : StepState.done();
+            return state instanceof StepState.Needed && (outage || costsNothing(all)) ? state : StepState.done();
         });
     }
 
@@ -162,7 +163,11 @@ public record MemberSteps(
             ProbeResult found = ClusterProbe.probe(
                     client, ProbeTimeouts.within(cluster.settings().timeouts()));
             if (!(found instanceof ClusterState state) || !state.quorum()) {
-                return found.refusal().isEmpty() && listensElsewhere();
+                boolean leaderless = found instanceof ClusterState seen
+                        && seen.members().stream()
+                                .anyMatch(member -> member.role() == Role.LEADERLESS
+                                        && member.name().equals(layout.name()));
+                return found.refusal().isEmpty() && (leaderless || listensElsewhere());
             }
             return cluster.withVotes(state).votes().present()
                     && state.members().stream()

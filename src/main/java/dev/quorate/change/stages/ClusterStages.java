@@ -382,7 +382,7 @@ public final class ClusterStages {
     public Stage restartSilent() {
         return Stage.parallel(
                 staying().stream().filter(member -> !rolling.waits(member)).toList(),
-                member -> member.restartIfSilent(cluster));
+                member -> member.restartIfSilent(cluster, options.outage()));
     }
 
     /** Restarts members whose program, configuration, unit or CA has changed since they were started, one at a time. */

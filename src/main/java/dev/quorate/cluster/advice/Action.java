@@ -27,6 +27,9 @@ public enum Action {
             "authentication is enabled, so only root can compare the members' data"),
     DIAGNOSE_OVER_SSH(plain("recover{0}").onHosts(), "checks the hosts and their data over SSH"),
     LOG_IN(inContext("recover --user root").onHosts(), "runs the diagnosis as root, and asks for the password"),
+    LOG_IN_TO_REPAIR(
+            inContext("recover --user root").onHosts(),
+            "asks for the password of root, and checks again whether '{0}' can run"),
     EXPLAIN_CONTEXT(plain("context explain"), "shows where the endpoints come from"),
     CHECK_HOSTS(
             inContext("host facts"),
@@ -129,6 +132,15 @@ public enum Action {
     CONFIGURE_MEMBERS(
             onCluster("cluster up"),
             "rewrites the configuration of {members} from the cluster file, and restarts etcd; {loss}"),
+    CORRECT_MEMBERS(
+            onCluster("cluster up").and("{0}"), "corrects the settings of {members}, and restarts etcd; {loss}"),
+    CORRECT_PEER_URL(
+            inContext("member update {member} --peer-urls {0}"), "corrects the peer URL in the member list; {loss}"),
+    RESTART_MEMBER(onCluster("cluster restart").and(" --member {member}"), "restarts {members}; {loss}"),
+    CONTROL_SERVICE(inContext("host exec --hosts {hosts} --sudo {0}").onHosts(), "{1}"),
+    START_OVER(
+            onCluster("cluster down"),
+            "stops the members, and moves their unused data aside, so that 'cluster up' can create the cluster"),
     SET_OPTION(
             onCluster("cluster up").and(" --option {0}"),
             "{1} in the cluster file, applies that file, and restarts the members one at a time; {loss}"),

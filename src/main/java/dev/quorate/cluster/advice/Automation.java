@@ -27,6 +27,7 @@ public enum Automation {
     /** These have a command, but it is of no use without a person. */
     private static final Set<Action> FOR_A_PERSON = EnumSet.of(
             Action.LOG_IN,
+            Action.LOG_IN_TO_REPAIR,
             Action.COMPARE_AS_ROOT,
             Action.EXPLAIN_CONTEXT,
             Action.CHECK_HOSTS,

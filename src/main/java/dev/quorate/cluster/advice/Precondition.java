@@ -21,6 +21,7 @@ public record Precondition(Kind kind, List<String> members) {
                 "Is the write-ahead log of {members} permanently lost?",
                 Action.MOUNT_LOG),
         MEMBER_GONE("{members} will never be started again", "Will {members} stay off permanently?", Action.START_ETCD),
+        MEMBER_WANTED("{members} should be in the cluster", "Should {members} be in the cluster?", null),
         MEMBER_UNWANTED("you no longer want {members} in the cluster", "Remove {members} from the cluster?", null),
         DATA_UNUSABLE(
                 "the data of {members} is lost or unusable (etcd then logs, for example, \"has already been bootstrapped\" or \"cluster ID mismatch\")",
@@ -44,6 +45,9 @@ public record Precondition(Kind kind, List<String> members) {
                 "the data was left by an interrupted cluster up",
                 "Was the data left by an interrupted cluster up?",
                 null),
+        NEVER_USED(
+                "the cluster is new, and has never had keys", "Is this a new cluster that has never had keys?", null),
+        USED_BEFORE("the cluster has had keys", "Has the cluster had keys before?", null),
         RECOVERY_WANTED("you still want the recovery", "Continue the recovery?", null),
         RECOVERY_UNWANTED("you no longer want the recovery", "Abort the recovery?", null),
         HTTP_CLIENTS("a client uses HTTP instead of gRPC", "Does a client use HTTP instead of gRPC?", null),

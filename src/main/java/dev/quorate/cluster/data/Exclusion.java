@@ -29,8 +29,16 @@ public enum Exclusion {
         if (known.joined() > 1 && copy.beganAlone()) {
             return Optional.of(BEGAN_ALONE);
         }
-        if (data.startable()
-                && known.clusterId().filter(id -> id != data.clusterId()).isPresent()) {
+        boolean unused = data.hasNeverServed()
+                && all.stream()
+                        .map(MemberCopy::data)
+                        .anyMatch(other ->
+                                other.startable() && !other.hasNeverServed() && other.clusterId() != data.clusterId());
+        if (unused
+                || (data.startable()
+                        && known.clusterId()
+                                .filter(id -> id != data.clusterId())
+                                .isPresent())) {
             return Optional.of(OTHER_CLUSTER);
         }
         boolean unlisted = data.startable() && known.unlisted().contains(copy.member());

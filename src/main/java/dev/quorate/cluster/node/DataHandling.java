@@ -39,9 +39,4 @@ public interface DataHandling {
     default List<Path> temporaryDirectories(Node node) throws InterruptedException {
         return List.of();
     }
-
-    /** Whether a member that has lost its data begins again as a cluster of one, without {@link SettingsEdits#guardDefinition}. */
-    default boolean canBeginAlone() {
-        return false;
-    }
 }

@@ -6,6 +6,7 @@ import dev.quorate.cluster.advice.AdviceTarget;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.kernel.output.Quoting;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -61,6 +62,15 @@ public interface MachineAdvice {
     /** @param command for a shell, as root */
     default Advice repairOwner(List<String> members, String command) {
         return target().advise(Action.REPAIR_OWNER, members, Quoting.of(command));
+    }
+
+    /**
+     * Stops or restarts a member without counting the votes; empty if only a person can do that.
+     *
+     * @param verb the arguments of systemctl before the unit
+     */
+    default Optional<Advice> control(String verb, String member, String effect) {
+        return Optional.empty();
     }
 
     default Advice freeSpace(List<String> members, SpaceUse use) {

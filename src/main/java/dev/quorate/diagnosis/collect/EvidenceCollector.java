@@ -175,7 +175,7 @@ public record EvidenceCollector(
             throws InterruptedException {
         List<NodeLayout> answering = readable(found, layouts);
         OperationRunner operations = sources.operations().get();
-        var files = new MemberFilesProbe(assessed, endpoints, answering, clock);
+        var files = new MemberFilesProbe(assessed, endpoints, answering, compared, clock);
         List<NodeLayout> broken = broken(endpoints, answering);
         try (var load = Pending.of(true, () -> endpoints.load(assessed, answering, compared, clock));
                 var unfinished = Pending.of(
@@ -295,10 +295,9 @@ public record EvidenceCollector(
                 .toList();
     }
 
-    /** A pod that has lost its data can begin again as a cluster of one. */
+    /** A member that has lost its data can begin again as a cluster of one, or have been given the data of one. */
     private static boolean mayBeAlone(EndpointAnswers endpoints, NodeLayout layout) {
-        return layout.runtime().data().canBeginAlone()
-                && layout.spec().members().size() > 1
+        return layout.spec().members().size() > 1
                 && endpoints
                         .state()
                         .filter(state -> state.members().size() == 1)

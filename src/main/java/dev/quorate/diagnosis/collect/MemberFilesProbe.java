@@ -13,6 +13,8 @@ import dev.quorate.diagnosis.evidence.ExternalManagement;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.diagnosis.evidence.RosterRow;
+import dev.quorate.diagnosis.settings.SettingComparison;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.session.health.MemberState;
@@ -29,7 +31,12 @@ import java.util.Optional;
  *
  * @param answering the members whose hosts can be read
  */
-record MemberFilesProbe(AssessedCluster assessed, EndpointAnswers endpoints, List<NodeLayout> answering, Clock clock) {
+record MemberFilesProbe(
+        AssessedCluster assessed,
+        EndpointAnswers endpoints,
+        List<NodeLayout> answering,
+        SettingComparison settings,
+        Clock clock) {
 
     /** What a member answers comes from the directory that its process uses, whatever the cluster file says. */
     MemberFindings of(NodeLayout layout, HostReply<HostEvidence> host) throws InterruptedException {
@@ -46,6 +53,9 @@ record MemberFilesProbe(AssessedCluster assessed, EndpointAnswers endpoints, Lis
                         answering,
                         clock)
                 .with(moved);
+        if (assessed.known().orElseThrow().isNew() && wasCorrected(layout)) {
+            found = found.differingIn("etcd's configuration");
+        }
         if (found.data().isEmpty() && found.management().equals(ExternalManagement.OWN)) {
             found = found.with(lostFile(layout).map(file -> HostFact.of("host-reset", file)));
         }
@@ -53,6 +63,17 @@ record MemberFilesProbe(AssessedCluster assessed, EndpointAnswers endpoints, Lis
                 .flatMap(cluster -> cluster.whyAssumed(layout.member()))
                 .map(found::assumed)
                 .orElse(found);
+    }
+
+    /** The files of a cluster that was just found differ from its description only where the roster has corrected a URL. */
+    private boolean wasCorrected(NodeLayout layout) {
+        return assessed.unknown().isPresent()
+                && layout.runtime().owner().allows(OwnerTask.CONFIGURE)
+                && settings.of(layout.name())
+                        .filter(found -> !RosterRow.differences(
+                                        found, layout.node().settings())
+                                .isEmpty())
+                        .isPresent();
     }
 
     /** A missing file that no repair can write: settings that were never read, or a certificate that nothing here can sign. */

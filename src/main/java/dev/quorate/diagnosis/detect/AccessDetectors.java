@@ -12,7 +12,7 @@ import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
-import dev.quorate.session.health.ClusterState;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,24 +26,27 @@ final class AccessDetectors {
     static Optional<Problem> lockedOut(ClusterEvidence evidence) {
         return evidence.loginRefusal()
                 .map(refusal -> Problem.of(
-                        ProblemKind.LOCKED_OUT,
+                        ClusterCondition.LOCKED_OUT,
                         List.of(Cause.fact(Cause.Kind.LOGIN_REFUSED, refusal.what())),
-                        repairs -> RepairOptions.of(evidence.site()
-                                        .runs()
-                                        .first(HostFact.Kind.ROOT_LOGIN)
-                                        .map(login -> repairs.step(Action.REPAIR_CONNECTION, login.remedy()))
-                                        .orElse(logIn(repairs)))
+                        repairs -> evidence.site()
+                                .runs()
+                                .first(HostFact.Kind.ROOT_LOGIN)
+                                .map(login -> RepairOptions.of(repairs.step(Action.REPAIR_CONNECTION, login.remedy())))
+                                .orElse(logIn(repairs))
                                 .or(repairs.step(Action.RESET_PASSWORD).onlyIf(Precondition.Kind.PASSWORD_LOST))));
     }
 
-    /** A cluster that was just found on its hosts has no context to log in to. */
-    private static Advice logIn(Repairs repairs) {
+    /** A cluster that was just found on its hosts has no context to log in to until it is adopted. */
+    private static RepairOptions logIn(Repairs repairs) {
+        RepairOptions inContext = RepairOptions.of(repairs.step(Action.LOG_IN));
         return repairs.evidence().hosts()
                         && repairs.evidence().subject().unknown().isPresent()
-                ? repairs.step(
-                        Action.REPAIR_CONNECTION,
-                        "authentication is enabled, so add --user root with its password, or a --cert whose common name is a user with the root role")
-                : repairs.step(Action.LOG_IN);
+                ? RepairOptions.of(
+                                repairs.step(
+                                        Action.REPAIR_CONNECTION,
+                                        "authentication is enabled, so add --user root with its password, or a --cert whose common name is a user with the root role"))
+                        .or(inContext)
+                : inContext;
     }
 
     /** That Quorate may not look says nothing about the cluster. */
@@ -58,13 +61,13 @@ final class AccessDetectors {
                 .collect(Collectors.joining("; "));
         return Problem.when(
                 !remedies.isEmpty(),
-                ProblemKind.NOT_PERMITTED,
+                ClusterCondition.NOT_PERMITTED,
                 Repair.of(Action.REPAIR_CONNECTION, List.of(), remedies));
     }
 
     static Optional<Problem> certificatesExpired(ClusterEvidence evidence) {
         return Problem.ifAny(
-                ProblemKind.CERTIFICATES_EXPIRED,
+                ClusterCondition.CERTIFICATES_EXPIRED,
                 ExpiredCertificate.causes(evidence.allExpired()),
                 AccessDetectors::renew);
     }
@@ -75,7 +78,7 @@ final class AccessDetectors {
                         .flatMap(found -> found.certificates().rejected().stream())
                         .map(text -> new Cause(Cause.Kind.CERTIFICATE_REJECTED, member.name(), true, text)))
                 .toList();
-        return Problem.ifAny(ProblemKind.CERTIFICATES_REJECTED, causes, AccessDetectors::renew);
+        return Problem.ifAny(ClusterCondition.CERTIFICATES_REJECTED, causes, AccessDetectors::renew);
     }
 
     /** The renewal also starts the members that can start. The steps after it are those that are still needed then. */
@@ -93,15 +96,15 @@ final class AccessDetectors {
         }
         RepairOptions rest = evidence.quorum() || evidence.votesAtBest().present()
                 ? RepairOptions.of(repairs.members().steps(evidence.members(MemberCondition::needsData)))
-                : repairs.ordered(repairs.ofQuorum().plan(repairs));
+                : repairs.next();
         return rest.precededBy(renewal);
     }
 
-    static Optional<Problem> handshake(ClusterEvidence evidence, ClusterState state) {
+    static Optional<Problem> handshake(ClusterEvidence evidence) {
         return evidence.client()
                 .failedHandshake()
                 .map(failure -> Problem.of(
-                        ProblemKind.CLIENT_TLS_FAILED,
+                        ClusterCondition.MEMBER_TLS_FAILED,
                         Repair.of(
                                 Action.REPAIR_CONNECTION,
                                 List.of(),

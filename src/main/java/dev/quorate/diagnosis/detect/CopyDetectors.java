@@ -1,14 +1,16 @@
 package dev.quorate.diagnosis.detect;
 
-import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.change.step.member.QuorumPolicy;
 import dev.quorate.cluster.advice.Action;
+import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.membership.OverwrittenName;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.repair.Repair;
+import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.session.health.ClusterState;
@@ -51,9 +53,9 @@ final class CopyDetectors {
         if (other.hasCopiedData() || other.hasDataOf(entry.member(), state)) {
             String text = "%s, and %s has the data of %s".formatted(name.text(), name.other(), name.member());
             return Problem.of(
-                    ProblemKind.RENAMED_BY_COPY,
+                    ClusterCondition.DEGRADED,
                     List.of(Cause.fact(Cause.Kind.COPIED_DATA, text)),
-                    stopAndRestart(name.other(), name.member()));
+                    stopAndRestart(other, name.member()));
         }
         boolean noCopy = other.state()
                 .filter(own -> own.member().id() != entry.member().id())
@@ -63,7 +65,7 @@ final class CopyDetectors {
                 ? "make sure that its settings have the name %s, and %s".formatted(name.member(), restart(entry, state))
                 : name.remedy();
         return Problem.of(
-                ProblemKind.RENAMED_BY_COPY,
+                ClusterCondition.DEGRADED,
                 List.of(Cause.fact(Cause.Kind.SETTING, name.text())),
                 Repair.of(Action.CHANGE_SETTING, List.of(name.member()), remedy));
     }
@@ -84,7 +86,7 @@ final class CopyDetectors {
 
     private static Problem misnamed(String member, SettingEntry name, String restart) {
         return Problem.of(
-                ProblemKind.RENAMED_BY_COPY,
+                ClusterCondition.DEGRADED,
                 List.of(Cause.fact(
                         Cause.Kind.SETTING,
                         member,
@@ -103,8 +105,8 @@ final class CopyDetectors {
                     && original.isPresent()
                     && (evidence.quorum() || evidence.votesAtBest().present())) {
                 return Optional.of(Problem.of(
-                        evidence.quorum() ? ProblemKind.DISPLACED_BY_COPY : ProblemKind.QUORUM_DISPLACED_BY_COPY,
-                        stopAndRestart(copy.name(), original.get().name())));
+                        evidence.quorum() ? ClusterCondition.DEGRADED : ClusterCondition.CANNOT_START,
+                        stopAndRestart(copy, original.get().name())));
             }
         }
         return Optional.empty();
@@ -113,24 +115,35 @@ final class CopyDetectors {
     /** The original serves under its own name. The copy can overwrite that name at any moment, even during its own rebuild. */
     static Optional<Problem> besideOriginal(ClusterEvidence evidence, ClusterState state) {
         return evidence.members().stream()
-                .filter(copy -> copy.hasCopiedData()
-                        && (copy.hasProcess()
-                                || copy.lastExit().filter(ProcessExit::retrying).isPresent()))
+                .filter(copy -> copy.hasCopiedData() && copy.runsOrRestarts())
                 .filter(copy -> state.members().stream()
                         .anyMatch(entry -> entry.healthy() && copy.hasDataOf(entry.member(), state)))
                 .findFirst()
                 .map(copy -> Problem.of(
-                        ProblemKind.COPY_RUNS,
-                        repairs -> RepairOptions.of(repairs.step(Action.STOP_COPY, List.of(copy.name()), ""))
+                        ClusterCondition.DAMAGED_MEMBER,
+                        repairs -> RepairOptions.of(stop(repairs, copy)
+                                        .orElse(repairs.step(Action.STOP_COPY, List.of(copy.name()), "")))
                                 .or(repairs.members().rebuild(copy.name()))));
     }
 
-    private static Repair stopAndRestart(String copy, String original) {
-        return Repair.of(
-                Action.STOP_COPY,
-                List.of(copy),
-                ("Then restart etcd on %s, so that it announces its own name again; the cluster may be unavailable for"
-                                + " a moment. If it keeps exiting, restart the leader too. ")
-                        .formatted(original));
+    private static Optional<Advice> stop(Repairs repairs, MemberEvidence copy) {
+        return repairs.machines()
+                .control(
+                        "stop",
+                        copy.name(),
+                        "stops %s, which runs under the ID of another member".formatted(copy.name()));
+    }
+
+    private static Repair stopAndRestart(MemberEvidence copy, String original) {
+        String restart =
+                "etcd on %s, so that it announces its own name again; the cluster may be unavailable for a moment"
+                        .formatted(original);
+        return Repair.of(repairs -> repairs.machines()
+                .control("restart", original, "restarts " + restart)
+                .map(last -> copy.runsOrRestarts() ? List.of(stop(repairs, copy).orElseThrow(), last) : List.of(last))
+                .orElse(List.of(repairs.step(
+                        Action.STOP_COPY,
+                        List.of(copy.name()),
+                        "Then restart %s. If it keeps exiting, restart the leader too. ".formatted(restart)))));
     }
 }

@@ -16,6 +16,7 @@ import dev.quorate.diagnosis.repair.RebuildAdvice;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.HashVerdict;
 import dev.quorate.session.health.MemberHashes;
@@ -56,7 +57,12 @@ final class DataDetectors {
         if (holder.isPresent()) {
             return Optional.of(held(majority, holder.get()));
         }
-        return gap.exists() ? Optional.empty() : evidence.fallenFrom().map(earlier -> gone(majority, earlier));
+        return gap.exists()
+                ? Optional.empty()
+                : evidence.fallenFrom()
+                        .map(earlier -> gone(majority, earlier))
+                        .or(() -> replacedData(evidence, state)
+                                .filter(found -> found.condition().equals(Optional.of(ClusterCondition.OLDER_DATA))));
     }
 
     /**
@@ -86,7 +92,7 @@ final class DataDetectors {
         String text = "%s is at revision %d, but the majority is only at revision %d"
                 .formatted(holder.name(), holder.revision(), majority);
         return Problem.of(
-                ProblemKind.OLDER_DATA,
+                ClusterCondition.OLDER_DATA,
                 List.of(new Cause(Cause.Kind.MEMBER_AHEAD, holder.name(), true, text)),
                 repairs -> chooseData(repairs, majority, holder));
     }
@@ -119,10 +125,11 @@ final class DataDetectors {
         String text = "the cluster is at revision %d, but it had reached revision %d at %s"
                 .formatted(revision, earlier.revision(), AdviceText.time(earlier.time()));
         return Problem.of(
-                ProblemKind.OLDER_DATA,
+                ClusterCondition.OLDER_DATA,
                 List.of(Cause.fact(Cause.Kind.REVISION_FELL, text)),
                 repairs -> repairs.rebuild()
                         .startHosts()
+                        .or(repairs.rebuild().fromReleasedVolume())
                         .or(
                                 hasSnapshotAbove(repairs.evidence(), revision)
                                         ? RepairOptions.NONE
@@ -139,7 +146,9 @@ final class DataDetectors {
 
     /** New writes have raised the revision, but the cluster does not have the history that is on record. Our own recoveries explain that. */
     static Optional<Problem> replacedData(ClusterEvidence evidence, ClusterState state) {
-        if (evidence.site().recovery().isPresent() || evidence.records().recoveryOpen()) {
+        if (evidence.site().recovery().isPresent()
+                || evidence.records().recoveryOpen()
+                || evidence.fallenFrom().isPresent()) {
             return Optional.empty();
         }
         return evidence.past()
@@ -150,7 +159,7 @@ final class DataDetectors {
                     List<Cause> causes = List.of(Cause.fact(Cause.Kind.DATA_REPLACED, text));
                     return original(evidence, earlier)
                             .map(member -> Problem.of(
-                                    ProblemKind.OLDER_DATA,
+                                    ClusterCondition.OLDER_DATA,
                                     causes,
                                     repairs -> RepairOptions.of(repairs.rebuild()
                                                     .continueFrom(member)
@@ -159,7 +168,7 @@ final class DataDetectors {
                                                     .rebuild(member)
                                                     .onlyIf(Precondition.Kind.RESET_ON_PURPOSE))))
                             .orElseGet(() -> Problem.of(
-                                    ProblemKind.REPLACED_DATA,
+                                    ClusterCondition.REPLACED_DATA,
                                     causes,
                                     repairs -> RepairOptions.of(repairs.step(Action.LIST_SNAPSHOTS))
                                             .or(forget(repairs, earlier))));
@@ -200,7 +209,7 @@ final class DataDetectors {
                     .map(MemberState::name)
                     .toList();
             return Optional.of(Problem.of(
-                    ProblemKind.CORRUPT,
+                    ClusterCondition.CORRUPT,
                     List.of(Cause.fact(Cause.Kind.DATA_DIFFERS, hashes.text(state.members()))),
                     Repair.of(repairs -> outvoted.isEmpty()
                             ? withoutSuspect(repairs, state)
@@ -211,7 +220,7 @@ final class DataDetectors {
         }
         List<String> alarmed = alarmed(state, hashes);
         return Optional.of(Problem.of(
-                ProblemKind.CORRUPT,
+                ClusterCondition.CORRUPT,
                 List.of(Cause.fact(Cause.Kind.ALARM, "the CORRUPT alarm is active")),
                 Repair.of(repairs -> alarmed.isEmpty()
                         ? withoutSuspect(repairs, state)

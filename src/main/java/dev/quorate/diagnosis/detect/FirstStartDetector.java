@@ -3,14 +3,18 @@ package dev.quorate.diagnosis.detect;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.cluster.advice.Action;
+import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.UnformedCluster;
+import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.model.nodeconfig.Setting;
 import java.util.List;
 import java.util.Optional;
@@ -23,40 +27,51 @@ final class FirstStartDetector {
 
     /** A cluster that has lost all its data looks the same, so the restore remains as the alternative. */
     static Optional<Problem> neverFormed(ClusterEvidence evidence) {
+        List<Cause> causes = List.of(
+                Cause.fact(Cause.Kind.UNSTARTED, "no member uses data of a cluster that has ever had a leader"));
         return new UnformedCluster(evidence).isIncomplete()
-                ? Optional.of(Problem.of(
-                        ProblemKind.NEVER_FORMED,
-                        List.of(Cause.fact(
-                                Cause.Kind.UNSTARTED, "no member uses data of a cluster that has ever had a leader")),
-                        repairs -> RepairOptions.of(repairs.step(
-                                        Action.REPAIR_CONNECTION, "if this cluster has never run, " + remedy(evidence)))
-                                .or(repairs.rebuild().otherData())))
+                ? Problem.ifAny(ClusterCondition.NEVER_FORMED, causes, FirstStartDetector::repair)
                 : Optional.empty();
     }
 
-    private static String remedy(ClusterEvidence evidence) {
-        long clusters = new UnformedCluster(evidence).clusters();
-        List<String> blank = new UnformedCluster(evidence).blank();
-        if (!blank.isEmpty()) {
-            return "stop etcd on %s, move the contents of the data directory aside, and start it again: its log does not even list the members, so it will never hold an election"
-                    .formatted(String.join(", ", blank));
+    /** etcd reads the list of members only without data, so the cluster is created again from the roster. */
+    private static RepairOptions repair(Repairs repairs) {
+        ClusterEvidence evidence = repairs.evidence();
+        Optional<String> byHand = hostFault(evidence);
+        if (byHand.isEmpty() && evidence.site().runs().allows(OwnerTask.REMOVE)) {
+            return RepairOptions.of(repairs.step(Action.START_OVER).onlyIf(Precondition.Kind.NEVER_USED))
+                    .or(repairs.rebuild().otherData().mapSteps(step -> step.onlyIf(Precondition.Kind.USED_BEFORE)));
         }
-        if (clusters > 1) {
-            return "give all members the same initial-cluster and initial-cluster-token (they have different cluster IDs now). etcd reads these only without data, so stop all members, move the contents of their data directories aside, and start them at the same time";
+        String remedy = byHand.map(fix -> fix + ", and start etcd on all hosts at the same time")
+                .orElse(
+                        "give all members their own names and URLs, the same initial-cluster and initial-cluster-token, and initial-cluster-state=new. etcd reads these only without data, so stop all members, move the contents of their data directories aside, and start them at the same time");
+        return RepairOptions.of(repairs.step(Action.REPAIR_CONNECTION, "if this cluster has never run, " + remedy))
+                .or(repairs.rebuild().otherData());
+    }
+
+    /** The remedy for an error that the right names and URLs would not cure. */
+    private static Optional<String> hostFault(ClusterEvidence evidence) {
+        if (!evidence.having(HostFact.Kind.ADDRESS).isEmpty()) {
+            return Optional.of(
+                    "put each host's own address or 0.0.0.0 in its listen URLs, and the address at which others reach it in its advertised URLs and in initial-cluster");
         }
-        List<String> errors = evidence.members(MemberCondition.EMPTY::equals).stream()
+        return evidence.members(MemberCondition.EMPTY::equals).stream()
+                .filter(member -> !member.misconfigured() && !wantsToJoin(evidence, member))
                 .flatMap(member -> errors(evidence, member))
-                .toList();
-        if (!errors.isEmpty()) {
-            return correction(evidence, errors) + ", and start etcd on all hosts at the same time";
-        }
-        return clusters == 0
-                ? "start etcd on all hosts at the same time"
-                : "also start etcd on %s, because no member becomes ready until a majority is running"
-                        .formatted(String.join(
-                                ", ",
-                                MemberEvidence.names(evidence.members(
-                                        each -> each == MemberCondition.EMPTY || each == MemberCondition.STOPPED))));
+                .flatMap(error -> KnownLogLine.in(error).stream())
+                .filter(line -> line.kind() != KnownLogLine.Kind.SYMPTOM
+                        && !line.namesMember()
+                        && !line.isAboutInitialCluster())
+                .map(KnownLogLine::remedy)
+                .findFirst();
+    }
+
+    /** There is nothing to join, whatever its error says. */
+    private static boolean wantsToJoin(ClusterEvidence evidence, MemberEvidence member) {
+        return evidence.settings()
+                .effective(member.name(), Setting.INITIAL_CLUSTER_STATE)
+                .filter(state -> state.value().equals("existing"))
+                .isPresent();
     }
 
     /** A member that waits for its discovery service or for DNS runs without data, and has no fatal error. */
@@ -77,21 +92,5 @@ final class FirstStartDetector {
                 .filter(exit -> found.reason().isEmpty() && exit.isBeforeProgram())
                 .map(ProcessExit::text)
                 .orElse(found.reason());
-    }
-
-    private static String correction(ClusterEvidence evidence, List<String> errors) {
-        if (!evidence.having(HostFact.Kind.ADDRESS).isEmpty()) {
-            return "put each host's own address or 0.0.0.0 in its listen URLs, and the address at which others reach it in its advertised URLs and in initial-cluster";
-        }
-        Optional<KnownLogLine> known = KnownLogLine.in(errors.getFirst())
-                .filter(line -> line.kind() != KnownLogLine.Kind.SYMPTOM && !line.namesMember());
-        boolean joins = evidence.settings().members().stream()
-                .flatMap(member -> member.effective(Setting.INITIAL_CLUSTER_STATE.flag()).stream())
-                .anyMatch(state -> state.sameValue("existing"));
-        return joins
-                        && known.filter(line -> line.kind() == KnownLogLine.Kind.SETTING)
-                                .isEmpty()
-                ? "change initial-cluster-state from existing to new"
-                : known.map(KnownLogLine::remedy).orElse("fix the error that is quoted above");
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.diagnosis.detect;
 
-import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
@@ -14,7 +13,7 @@ import dev.quorate.diagnosis.result.Cause;
 import java.util.List;
 import java.util.Optional;
 
-/** Detects a member that was added, and whose start would repair the cluster without rebuilding anything. */
+/** Detects a member that was added on a host on which Quorate cannot work, and whose start would repair the cluster. */
 final class JoinDetector {
 
     private JoinDetector() {}
@@ -23,11 +22,13 @@ final class JoinDetector {
     static Optional<Problem> added(ClusterEvidence evidence) {
         var members = new AddedMembers(evidence);
         List<Member> added = members.all().stream()
-                .filter(member -> member.peerUrlFault().isEmpty())
-                .filter(member -> evidence.quorum() ? remedy(members, member).isPresent() : !member.learner())
+                .filter(member -> member.peerUrlFault().isEmpty() && !members.hasRow(member))
+                .filter(member -> evidence.quorum() ? members.factOf(member).isPresent() : !member.learner())
                 .toList();
-        if (added.isEmpty()
-                || (!evidence.quorum() && added.size() < evidence.votesAtBest().missing())) {
+        int missing = evidence.votesAtBest().missing();
+        boolean enough =
+                evidence.lacksQuorum() && evidence.survivor().isPresent() && missing > 0 && added.size() >= missing;
+        if (added.isEmpty() || !(evidence.quorum() || enough)) {
             return Optional.empty();
         }
         List<Cause> causes = added.stream()
@@ -38,29 +39,19 @@ final class JoinDetector {
                                 .stream())
                 .toList();
         return Optional.of(Problem.of(
-                ProblemKind.JOINER_MISSING,
                 causes,
                 Repair.of(repairs -> added.stream()
-                        .map(member -> start(repairs, members, member))
-                        .toList())));
+                                .map(member -> start(repairs, members, member))
+                                .toList())
+                        .preferred()));
     }
 
     private static Advice start(Repairs repairs, AddedMembers members, Member added) {
         List<String> name =
                 List.of(members.inFile(added).map(MemberEvidence::name).orElse(added.hexId()));
-        return remedy(members, added)
-                .map(remedy -> repairs.step(Action.REMOVE_OBSTACLE, name, remedy))
-                .orElse(repairs.step(Action.START_ETCD, name));
-    }
-
-    /** Quorate writes the settings of its own members when it adds them again. */
-    private static Optional<String> remedy(AddedMembers members, Member added) {
         return members.factOf(added)
                 .map(HostFact::remedy)
-                .or(() -> members.inFile(added)
-                        .filter(_ -> members.evidence().site().runs().isAdopted())
-                        .flatMap(MemberEvidence::known)
-                        .filter(KnownLogLine::isAboutSettings)
-                        .map(line -> line.remedy() + ", and start etcd"));
+                .map(remedy -> repairs.step(Action.REMOVE_OBSTACLE, name, remedy))
+                .orElse(repairs.step(Action.START_ETCD, name));
     }
 }

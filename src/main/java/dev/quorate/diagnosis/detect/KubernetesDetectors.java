@@ -12,6 +12,7 @@ import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
@@ -28,13 +29,13 @@ final class KubernetesDetectors {
 
     static Optional<Problem> certificatesExpired(ClusterEvidence evidence) {
         return Problem.ifAny(
-                ProblemKind.KUBEADM_EXPIRED,
+                ClusterCondition.CERTIFICATES_EXPIRED,
                 ExpiredCertificate.causes(evidence.site().kubernetes().expired()),
                 Repair.of(Action.RENEW_WITH_KUBEADM, List.of()));
     }
 
     /** Every repair that starts a pod needs the kubelet. Its certificate can wait until after the repair only while it still runs. */
-    static Optional<Problem> kubeletsExpired(ClusterEvidence evidence) {
+    static Optional<Problem> kubeletsExpired(ClusterEvidence evidence, boolean running) {
         Map<String, ExpiredKubelet> kubelets = evidence.site().kubernetes().kubelets();
         List<Cause> causes = new ArrayList<>();
         Map<String, String> remedies = new LinkedHashMap<>();
@@ -42,11 +43,11 @@ final class KubernetesDetectors {
             causes.add(Cause.fact(Cause.Kind.CERTIFICATE_EXPIRED, name, kubelet.problem()));
             remedies.put(name, kubelet.remedy());
         });
-        boolean running = kubelets.values().stream().allMatch(ExpiredKubelet::running);
+        if (running != kubelets.values().stream().allMatch(ExpiredKubelet::running)) {
+            return Optional.empty();
+        }
         return Problem.ifAny(
-                running ? ProblemKind.RUNNING_KUBELET_EXPIRED : ProblemKind.STOPPED_KUBELET_EXPIRED,
-                causes,
-                Repair.each(Action.RENEW_KUBELET_CERTIFICATE, remedies));
+                ClusterCondition.CERTIFICATES_EXPIRED, causes, Repair.each(Action.RENEW_KUBELET_CERTIFICATE, remedies));
     }
 
     static Optional<Problem> apiServersStopped(ClusterEvidence evidence) {
@@ -59,7 +60,7 @@ final class KubernetesDetectors {
                 controllers,
                 "a restore has stopped kube-controller-manager, and moved its manifest to " + ApiServers.STOPPED));
         return Problem.ifAny(
-                ProblemKind.API_SERVERS_STOPPED,
+                ClusterCondition.RECOVERING,
                 causes,
                 Repair.of(
                         Action.START_API_SERVERS,
@@ -69,7 +70,8 @@ final class KubernetesDetectors {
     /** No plan works on such a host. A reinstalled node has a repair of its own. */
     static Optional<Problem> ownerMustAct(ClusterEvidence evidence) {
         List<MemberEvidence> blocked = evidence.members().stream()
-                .filter(member -> member.management().obstacle().isPresent() && !isReinstalled(evidence, member))
+                .filter(member ->
+                        member.management().obstacle().isPresent() && !new KubeadmNodes(evidence).isReinstalled(member))
                 .toList();
         List<Cause> causes = blocked.stream()
                 .map(member -> Cause.fact(
@@ -78,7 +80,6 @@ final class KubernetesDetectors {
                         member.management().obstacle().orElseThrow().reason()))
                 .toList();
         return Problem.ifAny(
-                ProblemKind.OWNER_MUST_ACT,
                 causes,
                 Repair.of(repairs -> blocked.stream()
                         .map(member -> ownersStep(repairs, member))
@@ -92,25 +93,12 @@ final class KubernetesDetectors {
                 : repairs.step(Action.REMOVE_OBSTACLE, List.of(member.name()), remedy);
     }
 
-    static Optional<Problem> reinstalled(ClusterEvidence evidence) {
-        List<String> names = evidence.names(member -> isReinstalled(evidence, member));
-        return Problem.ifAny(
-                ProblemKind.NODE_REINSTALLED,
-                facts(Cause.Kind.HOST_OBSTACLE, names, "the node has no etcd manifest and no data"),
-                Repair.NONE);
-    }
-
-    private static boolean isReinstalled(ClusterEvidence evidence, MemberEvidence member) {
-        var nodes = new KubeadmNodes(evidence);
-        return nodes.joinsNow(member) || nodes.joinsLater(member);
-    }
-
     /** No plan can reach a new node until the cluster file has it. */
     static Optional<Problem> notAdopted(ClusterEvidence evidence) {
         List<String> joined = new KubeadmNodes(evidence).joined();
         List<Cause> causes = facts(
                 Cause.Kind.CONFIGURATION_DIFFERS, joined, "the member runs on a node that is not in the cluster file");
-        return Problem.ifAny(ProblemKind.NODE_NOT_ADOPTED, causes, Repair.of(repairs -> {
+        return Problem.ifAny(causes, Repair.of(repairs -> {
             ClusterSpec cluster = evidence.site().kubernetes().pods().orElseThrow();
             return evidence.members(MemberCondition.SERVES::equals).stream()
                     .filter(member -> member.host().isPresent())

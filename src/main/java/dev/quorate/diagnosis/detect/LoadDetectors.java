@@ -38,7 +38,7 @@ final class LoadDetectors {
         List<String> blocked = load.blockedGateways();
         if (!blocked.isEmpty()) {
             return Problem.ifAny(
-                    ProblemKind.CLIENTS_TIME_OUT,
+                    ClusterCondition.OVERLOADED,
                     blocked.stream().flatMap(LoadDetectors::blockedGateway).toList(),
                     Repair.of(
                             Action.CHANGE_SETTING,
@@ -46,7 +46,7 @@ final class LoadDetectors {
                             "make the HTTP clients close watches, or raise max-concurrent-streams and restart etcd"));
         }
         return Problem.ifAny(
-                ProblemKind.CLIENTS_TIME_OUT,
+                ClusterCondition.OVERLOADED,
                 load.timeouts(),
                 repairs -> load.findings().stream().noneMatch(Bottleneck::delaysRequests)
                         ? RepairOptions.of(
@@ -71,9 +71,9 @@ final class LoadDetectors {
         LoadEvidence load = evidence.client().load();
         List<String> answering = evidence.answering();
         return Problem.when(
-                load.explainsSilence(member -> !answering.contains(member)),
-                ProblemKind.TOO_BUSY_TO_ANSWER,
-                relieve(load.findings()));
+                load.explainsSilence(member -> !answering.contains(member)) && !evidence.tooFewRun(),
+                ClusterCondition.OVERLOADED,
+                relieve(load.findings()).preferred());
     }
 
     /** A member sends no messages while it waits for its disk, which looks like a fault of the network. */
@@ -88,8 +88,7 @@ final class LoadDetectors {
                 evidence.members(condition -> !condition.canVote() || condition == MemberCondition.STOPPED).stream()
                         .allMatch(member -> remedies.containsKey(member.name()));
         return Problem.when(
-                        allRun && !remedies.isEmpty(),
-                        ProblemKind.DISK_STALLS,
+                        allRun && !remedies.isEmpty() && (!evidence.allServe() || evidence.writesHang()),
                         Repair.each(Action.REMOVE_OBSTACLE, remedies))
                 .map(problem -> evidence.writesHang() ? problem : problem.named(ClusterCondition.OVERLOADED));
     }
@@ -104,15 +103,14 @@ final class LoadDetectors {
                 waits
                         && evidence.client().load().members().stream()
                                 .anyMatch(member -> member.traffic().sendsDatabase()),
-                ProblemKind.RECEIVES_DATABASE,
-                Repair.of(Action.WAIT_FOR_TRANSFER, MemberEvidence.names(absent)));
+                Repair.of(Action.WAIT_FOR_TRANSFER, MemberEvidence.names(absent))
+                        .preferred());
     }
 
     /** Load that nobody notices needs no repair, and a slow disk needs none at once. */
     static Optional<Problem> load(ClusterEvidence evidence) {
         LoadEvidence load = evidence.client().load();
         return Problem.ifAny(
-                ProblemKind.UNDER_LOAD,
                 load.causes(),
                 relieve(load.findings().stream().filter(load::isUrgent).toList()));
     }
@@ -122,17 +120,12 @@ final class LoadDetectors {
         return found.isEmpty() ? Repair.NONE : Repair.of(Action.REDUCE_LOAD, List.of(), remedies);
     }
 
-    static Optional<Problem> gateways(ClusterEvidence evidence) {
-        List<Cause> causes = evidence.client().load().unusableGateways().stream()
-                .map(path -> Cause.fact(Cause.Kind.GATEWAY, path.member(), path.problem()))
-                .toList();
+    static Optional<Problem> gatewayOff(ClusterEvidence evidence) {
         List<String> off = evidence.client().load().unusableGateways().stream()
                 .filter(PathTrial::switchedOff)
                 .map(PathTrial::member)
                 .toList();
-        return off.isEmpty()
-                ? Problem.ifAny(ProblemKind.GATEWAY_UNUSABLE, causes, Repair.NONE)
-                : Problem.ifAny(ProblemKind.GATEWAY_OFF, causes, enableGateway(off));
+        return Problem.when(!off.isEmpty(), enableGateway(off));
     }
 
     /** The gateway may be off on purpose. */
@@ -164,7 +157,6 @@ final class LoadDetectors {
             }
         }
         return Problem.ifAny(
-                ProblemKind.REQUESTS_REFUSED,
                 causes,
                 remedies.isEmpty()
                         ? Repair.NONE

@@ -50,7 +50,7 @@ final class LostDataDetectors {
                 .formatted(
                         max, seen.get().revision(), AdviceText.time(seen.get().time()));
         return Optional.of(Problem.of(
-                ProblemKind.ROLLED_BACK,
+                ClusterCondition.ROLLED_BACK,
                 List.of(Cause.fact(Cause.Kind.REVISION_FELL, text)),
                 repairs -> raiseRevision(repairs, evidence.survivor().orElseThrow())));
     }
@@ -86,7 +86,7 @@ final class LostDataDetectors {
                     "%s has writes up to revision %d that the majority has lost; do not start it, because they could be overwritten"
                             .formatted(best.name(), best.data().orElseThrow().revision());
             return Problem.of(
-                    ProblemKind.MAJORITY_BEHIND,
+                    ClusterCondition.ROLLED_BACK,
                     List.of(new Cause(Cause.Kind.MEMBER_AHEAD, best.name(), true, text)),
                     repairs -> repairs.rebuild().keep(best));
         });
@@ -96,19 +96,19 @@ final class LostDataDetectors {
     static Optional<Problem> unreadable(ClusterEvidence evidence) {
         List<String> unread = evidence.names(MemberCondition.UNREADABLE);
         if (!unread.isEmpty()) {
-            return Optional.of(Problem.of(ProblemKind.UNREADABLE, Repair.of(Action.MAKE_READABLE, unread)));
+            return Optional.of(Problem.of(ClusterCondition.UNREADABLE, Repair.of(Action.MAKE_READABLE, unread)));
         }
         List<String> running = MemberEvidence.names(evidence.members(MemberCondition::canVote));
         return Problem.when(
                 evidence.survivor().isEmpty() && !running.isEmpty(),
-                ProblemKind.UNREADABLE,
+                ClusterCondition.UNREADABLE,
                 Repair.of(repairs -> repairs.machines().reachFiles(running)));
     }
 
     static Optional<Problem> quorumLost(ClusterEvidence evidence) {
-        ProblemKind kind = evidence.members(MemberCondition::canVote).isEmpty()
-                ? ProblemKind.ALL_DAMAGED
-                : ProblemKind.QUORUM_LOST;
+        ClusterCondition kind = evidence.members(MemberCondition::canVote).isEmpty()
+                ? ClusterCondition.ALL_DAMAGED
+                : ClusterCondition.QUORUM_LOST;
         return evidence.survivor()
                 .map(survivor -> Problem.of(kind, repairs -> startHosts(repairs).or(fromSurvivor(repairs, survivor))));
     }
@@ -154,15 +154,17 @@ final class LostDataDetectors {
         boolean salvage = evidence.members().stream().anyMatch(MemberEvidence::mayBeSalvaged);
         return Problem.when(
                         !evidence.members(MemberCondition::needsData).isEmpty(),
-                        ProblemKind.DATA_LOST,
-                        repairs -> repairs.rebuild().otherData())
+                        ClusterCondition.DATA_LOST,
+                        repairs -> repairs.rebuild()
+                                .otherData()
+                                .precededBy(repairs.rebuild().stopDamaged()))
                 .map(problem -> salvage ? problem.named(ClusterCondition.ALL_DAMAGED) : problem);
     }
 
     /** Holds if nothing else explains the lack of a quorum. That is more often a problem of this machine than the loss of all hosts. */
     static Optional<Problem> nothingAnswers(ClusterEvidence evidence) {
         return Optional.of(Problem.of(
-                ProblemKind.NO_HOST_ANSWERS,
+                ClusterCondition.UNKNOWN,
                 repairs -> RepairOptions.of(repairs.machines().checkAll(evidence.names(MemberCondition.HOST_SILENT)))
                         .or(repairs.rebuild().restoreElsewhere())));
     }

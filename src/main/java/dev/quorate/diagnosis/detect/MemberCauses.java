@@ -11,6 +11,7 @@ import dev.quorate.diagnosis.evidence.CurrentKeys;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.diagnosis.evidence.RosterRow;
 import dev.quorate.diagnosis.evidence.StoredPeerUrls;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Cause.Kind;
@@ -139,7 +140,9 @@ final class MemberCauses {
                 .map(MemberState::member)
                 .filter(listed -> !listed.joined())
                 .ifPresent(listed -> causes.add(neverJoined(evidence, name, listed)));
-        member.findings().ifPresent(found -> causes.addAll(of(name, found)));
+        boolean detailed = new RosterRow(evidence, member).isMisplaced()
+                || evidence.subject().unknown().isPresent();
+        member.findings().ifPresent(found -> causes.addAll(of(name, found, detailed)));
         return causes;
     }
 
@@ -226,7 +229,7 @@ final class MemberCauses {
                                 inspect));
     }
 
-    private static List<Cause> of(String name, MemberFindings found) {
+    private static List<Cause> of(String name, MemberFindings found, boolean detailed) {
         List<Cause> causes = new ArrayList<>();
         found.management()
                 .movedTo()
@@ -255,7 +258,7 @@ final class MemberCauses {
         if (!found.installation().has(HostFact.Kind.VERSION)) {
             olderProgram(name, found).ifPresent(causes::add);
         }
-        if (!found.differences().isEmpty()) {
+        if (!found.differences().isEmpty() && !detailed) {
             causes.add(Cause.fact(
                     Kind.CONFIGURATION_DIFFERS,
                     name,

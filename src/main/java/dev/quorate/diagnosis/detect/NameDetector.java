@@ -5,6 +5,7 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.session.health.MemberState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,7 +36,7 @@ final class NameDetector {
             }
         });
         return Problem.ifAny(
-                ProblemKind.NAME_UNUSABLE,
+                ClusterCondition.AT_RISK,
                 causes,
                 remedies.isEmpty() ? Repair.NONE : Repair.each(Action.CHANGE_SETTING, remedies));
     }

@@ -9,8 +9,10 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.PeerLink;
+import dev.quorate.diagnosis.evidence.RosterRow;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Detectors for members that cannot connect to each other. A cluster can go on serving with such a fault, because open connections
@@ -52,7 +55,7 @@ final class PeerDetectors {
                             "etcd uses the names in its member list, not those in its settings; once there is a quorum, 'member update' can change them"));
         }
         return Problem.ifAny(
-                ProblemKind.PEER_NAME_UNRESOLVED,
+                ClusterCondition.PEER_UNREACHABLE,
                 causes,
                 Repair.of(
                         Action.REPAIR_NAMES,
@@ -63,7 +66,7 @@ final class PeerDetectors {
     static Optional<Problem> misdirectedNames(ClusterEvidence evidence) {
         List<PeerLink> links = evidence.site().peers().misdirected(evidence.running());
         return Problem.ifAny(
-                ProblemKind.PEER_NAME_MISDIRECTED,
+                ClusterCondition.PEER_UNREACHABLE,
                 links.stream()
                         .map(link -> Cause.fact(
                                 Cause.Kind.PEER_UNREACHABLE,
@@ -91,7 +94,7 @@ final class PeerDetectors {
             causes.add(Cause.fact(Cause.Kind.PEER_UNREACHABLE, target, text));
         }
         return Problem.ifAny(
-                ProblemKind.PEER_PORT_BLOCKED,
+                ClusterCondition.PEER_UNREACHABLE,
                 causes,
                 Repair.of(
                         Action.REPAIR_NETWORK,
@@ -114,9 +117,10 @@ final class PeerDetectors {
         return links;
     }
 
-    /** A connection to an address that the host does not have says nothing about a firewall. */
+    /** A connection to an address that the host does not have, or at which etcd does not listen, says nothing about a firewall. */
     private static List<String> withoutAddress(ClusterEvidence evidence) {
-        return evidence.having(HostFact.Kind.ADDRESS);
+        return Stream.concat(evidence.having(HostFact.Kind.ADDRESS).stream(), RosterRow.misplaced(evidence).stream())
+                .toList();
     }
 
     static Optional<Problem> closedClientPorts(ClusterEvidence evidence) {
@@ -135,10 +139,10 @@ final class PeerDetectors {
                 "its client URL %s cannot be reached from this machine or from the other hosts".formatted(url))));
         List<String> names = List.copyOf(closed.keySet());
         return Problem.ifAny(
-                ProblemKind.CLIENT_PORT_CLOSED,
+                ClusterCondition.CLIENT_PORT_CLOSED,
                 causes,
                 closed.values().stream().allMatch(LoopbackRule::isLocal)
-                        ? Repair.of(Action.CHANGE_SETTING, names, MemberAddresses.LISTEN_FOR_OTHERS)
+                        ? Repair.of(Action.CHANGE_SETTING, names, UrlDetectors.LISTEN_FOR_OTHERS)
                         : Repair.of(Action.OPEN_CLIENT_PORT, names));
     }
 
@@ -154,7 +158,16 @@ final class PeerDetectors {
                                 condition == MemberCondition.NO_LEADER || condition == MemberCondition.RUNS)
                         .stream()
                         .anyMatch(member -> !member.misconfigured());
+        // A lost host, a slow disk and a transfer leave stalled connections too.
+        boolean explained = evidence.tooFewRun()
+                || evidence.site().recovery().isPresent()
+                || !evidence.client().load().stalledDisks().isEmpty()
+                || evidence.client().load().members().stream()
+                        .anyMatch(member -> member.traffic().sendsDatabase())
+                || evidence.members().stream()
+                        .anyMatch(member -> !member.obstacles().isEmpty());
         if (!unexplained
+                || explained
                 || !evidence.site().peers().blocked(evidence.answering()).isEmpty()) {
             return Optional.empty();
         }
@@ -165,14 +178,13 @@ final class PeerDetectors {
                     .formatted(text(only(links, link -> link.from().equals(host)), PeerLink::to));
             causes.add(Cause.fact(Cause.Kind.PEER_STALLED, host, text));
         }
-        return Problem.ifAny(ProblemKind.CONNECTIONS_STALLED, causes, Repair.of(Action.WAIT_FOR_CONNECTIONS, hosts));
+        return Problem.ifAny(causes, Repair.of(Action.WAIT_FOR_CONNECTIONS, hosts));
     }
 
     /** The others also lose a member whenever it restarts, so its own log must agree if it can be read. */
     static Optional<Problem> unstableLinks(ClusterEvidence evidence) {
         List<String> names = evidence.names(member -> comesAndGoes(evidence, member));
         return Problem.ifAny(
-                ProblemKind.LINK_UNSTABLE,
                 names.stream()
                         .map(
                                 name -> Cause.fact(
@@ -198,40 +210,10 @@ final class PeerDetectors {
                 .map(own -> own.returned().stream().anyMatch(peer -> Collections.frequency(own.returned(), peer) > 1))
                 .orElse(member.host().isEmpty());
         return confirmed
+                && !evidence.tooFewRun()
                 && evidence.conditionOf(member) != MemberCondition.STOPPED
                 && !others.isEmpty()
                 && others.stream().allMatch(log -> log.recurring().keepsLosing(id));
-    }
-
-    /** TCP counts from the beginning of a connection, so the loss may be over, and it is only reported. */
-    static Optional<Problem> packetLoss(ClusterEvidence evidence) {
-        return Problem.ifAny(
-                ProblemKind.PACKETS_LOST,
-                only(evidence.site().peers().links(), link -> link.result() == PeerLink.Result.LOSSY).stream()
-                        .map(link -> Cause.fact(
-                                Cause.Kind.WARNING,
-                                link.from(),
-                                "a connection to %s had to send %s %% of its packets again; check that link for packet loss or congestion"
-                                        .formatted(link.to(), link.detail())))
-                        .toList(),
-                Repair.NONE);
-    }
-
-    /** This machine may have other name servers and other firewall rules than the members, so these are guesses. */
-    static Optional<Problem> seenFromHere(ClusterEvidence evidence) {
-        List<Cause> guesses = new ArrayList<>();
-        for (PeerLink link : only(evidence.site().peers().unresolved(), each -> !each.fromMember())) {
-            String text =
-                    "%s: its peer name %s does not resolve on this machine; check whether it resolves on the members' hosts"
-                            .formatted(link.to(), link.url().host());
-            guesses.add(new Cause(Cause.Kind.NAME_UNRESOLVED, link.to(), false, text));
-        }
-        for (PeerLink link : only(evidence.site().peers().blocked(evidence.answering()), each -> !each.fromMember())) {
-            String text = "%s: this machine cannot connect to its peer URL %s; check whether the other members can"
-                    .formatted(link.to(), link.url());
-            guesses.add(new Cause(Cause.Kind.PEER_UNREACHABLE, link.to(), false, text));
-        }
-        return Problem.ifAny(ProblemKind.PEER_GUESSES, guesses, Repair.NONE);
     }
 
     private static List<PeerLink> only(List<PeerLink> links, Predicate<PeerLink> wanted) {

@@ -40,7 +40,6 @@ final class PrecautionDetector {
                 .flatMap(found -> found)
                 .toList();
         return Problem.ifAny(
-                ProblemKind.PRECAUTION_MISSING,
                 all.stream().flatMap(each -> each.causes().stream()).toList(),
                 Repair.of(repairs -> all.stream()
                         .flatMap(each -> each.repair().plan(repairs).steps().stream())

@@ -11,39 +11,43 @@ import java.util.Optional;
  * What one detector has found.
  *
  * @param condition empty if the problem says nothing about the state of the cluster as a whole
- * @param repair what would fix this problem if it were the only one
  */
-public record Problem(
-        ProblemKind kind, Optional<ClusterCondition> condition, Severity severity, List<Cause> causes, Repair repair) {
+public record Problem(Optional<ClusterCondition> condition, Severity severity, List<Cause> causes, Repair repair) {
 
-    static Problem of(ProblemKind kind, List<Cause> causes, Repair repair) {
-        Severity severity = kind.condition().map(ClusterCondition::severity).orElse(Severity.NOTE);
-        return new Problem(kind, kind.condition(), severity, causes, repair);
+    static Problem of(ClusterCondition condition, List<Cause> causes, Repair repair) {
+        return of(causes, repair).named(condition);
     }
 
-    static Problem of(ProblemKind kind, Repair repair) {
-        return of(kind, List.of(), repair);
+    static Problem of(ClusterCondition condition, Repair repair) {
+        return of(condition, List.of(), repair);
     }
 
-    static Optional<Problem> when(boolean found, ProblemKind kind, Repair repair) {
-        return found ? Optional.of(of(kind, repair)) : Optional.empty();
+    static Problem of(List<Cause> causes, Repair repair) {
+        return new Problem(Optional.empty(), Severity.NOTE, causes, repair);
+    }
+
+    static Optional<Problem> when(boolean found, Repair repair) {
+        return found ? Optional.of(of(List.of(), repair)) : Optional.empty();
+    }
+
+    static Optional<Problem> when(boolean found, ClusterCondition condition, Repair repair) {
+        return when(found, repair).map(problem -> problem.named(condition));
     }
 
     /** Empty if there are no {@code causes}. */
-    static Optional<Problem> ifAny(ProblemKind kind, List<Cause> causes, Repair repair) {
-        return causes.isEmpty() ? Optional.empty() : Optional.of(of(kind, causes, repair));
+    static Optional<Problem> ifAny(List<Cause> causes, Repair repair) {
+        return causes.isEmpty() ? Optional.empty() : Optional.of(of(causes, repair));
     }
 
-    /** With a more exact condition than that of its kind. */
+    static Optional<Problem> ifAny(ClusterCondition condition, List<Cause> causes, Repair repair) {
+        return ifAny(causes, repair).map(problem -> problem.named(condition));
+    }
+
     Problem named(ClusterCondition exact) {
-        return new Problem(kind, Optional.of(exact), exact.severity(), causes, repair);
+        return new Problem(Optional.of(exact), exact.severity(), causes, repair);
     }
 
     Problem rated(Severity rating) {
-        return new Problem(kind, condition, rating, causes, repair);
-    }
-
-    public ProblemRole role() {
-        return kind.role();
+        return new Problem(condition, rating, causes, repair);
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.diagnosis.detect;
 
-import dev.quorate.diagnosis.detect.ProblemRole.Timing;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
@@ -11,133 +10,122 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
-/** The problems of one cluster, after the relations between them have been resolved. */
-public final class Problems {
+/**
+ * What the {@link Ladder} has found in one cluster.
+ *
+ * @param faults the violated invariants; the last one may only say that the cluster is available
+ * @param blockers those of the routine checks, which {@code doctor} shows under their own IDs
+ */
+public record Problems(
+        List<Problem> faults,
+        List<Problem> obstacles,
+        List<Problem> later,
+        List<Problem> blockers,
+        List<Problem> offers,
+        List<Cause> explanations) {
 
-    private static final Comparator<Problem> MOST_URGENT_FIRST =
-            Comparator.comparing(Problem::kind, ProblemKind.MOST_URGENT_FIRST);
-
-    private final List<Problem> found;
-    private final Problem leading;
-    private final List<Problem> reported;
-
-    /** @param detected in any order; at least one is a fault, or says that the cluster is available */
-    public Problems(List<Problem> detected) {
-        found = detected.stream().sorted(MOST_URGENT_FIRST).toList();
-        leading = found.stream().filter(Problems::isFault).findFirst().orElseThrow();
-        reported = found.stream().filter(this::holds).toList();
+    public static Problems of(ClusterEvidence evidence) {
+        Optional<Problem> ended = RecordDetectors.ended(evidence);
+        if (ended.isPresent()) { // everything else would compare the hosts with a cluster that no longer exists
+            return new Problems(List.of(ended.get()), List.of(), List.of(), List.of(), List.of(), List.of());
+        }
+        List<Problem> violated = Detector.all(Ladder.INVARIANTS, evidence);
+        Optional<ClusterCondition> verdict = verdict(violated);
+        List<Problem> obstacles = new ArrayList<>(Detector.all(Ladder.OBSTACLES, evidence));
+        if (!verdict.equals(Optional.of(ClusterCondition.RECOVERING))) {
+            obstacles.addAll(Detector.all(Ladder.START_OBSTACLES, evidence));
+        }
+        List<Problem> later = new ArrayList<>(Detector.all(Ladder.LATER, evidence));
+        if (verdict.isEmpty()) {
+            later.addAll(Detector.all(Ladder.WITHOUT_FAULT, evidence));
+        }
+        List<Problem> faults = withRemembered(violated, evidence);
+        List<Problem> blockers = CheckTable.blockers(evidence, verdict.isEmpty());
+        boolean named = Stream.of(faults, obstacles, later, blockers)
+                .anyMatch(list -> verdict(list).isPresent());
+        Optional<Problem> unverified = named ? Optional.empty() : RiskDetectors.unverified(evidence);
+        unverified.ifPresent(later::add);
+        List<Problem> offers = named || unverified.isPresent() ? List.of() : Detector.all(Ladder.OFFERS, evidence);
+        return new Problems(faults, obstacles, later, blockers, offers, Explanations.of(evidence, verdict.isEmpty()));
     }
 
-    private static boolean isFault(Problem problem) {
-        return problem.role().timing() == Timing.FAULT;
+    private static Optional<ClusterCondition> verdict(List<Problem> problems) {
+        return problems.stream().flatMap(each -> each.condition().stream()).findFirst();
     }
 
-    private boolean holds(Problem problem) {
-        return problem.kind().fits(leading.kind())
-                && found.stream().noneMatch(other -> explains(other, problem) && holds(other));
-    }
-
-    private boolean explains(Problem other, Problem problem) {
-        if (other.kind().accountsFor(problem.kind())) {
-            return true;
-        }
-        if (MOST_URGENT_FIRST.compare(other, problem) >= 0) {
-            return false;
-        }
-        if (problem.role() == ProblemRole.EARLIER_FINDING) {
-            return other.severity().compareTo(problem.severity()) >= 0
-                    && !problem.kind().comesBefore(leading.kind());
-        }
-        return (problem.role().explainsQuorum() && other.role().explainsQuorum())
-                || ((problem.role() == ProblemRole.FAILED_CHECK || problem.role() == ProblemRole.PRECAUTION)
-                        && other.condition().isPresent());
+    /** An earlier finding that could not be checked again leads if it is worse. Data that differs is worse than a full database. */
+    private static List<Problem> withRemembered(List<Problem> violated, ClusterEvidence evidence) {
+        Optional<Problem> earlier = RecordDetectors.foundEarlier(evidence)
+                .filter(found ->
+                        violated.stream().allMatch(now -> now.severity().compareTo(found.severity()) < 0)
+                                || (found.condition().equals(Optional.of(ClusterCondition.CORRUPT))
+                                        && verdict(violated).equals(Optional.of(ClusterCondition.NO_SPACE))));
+        return Stream.concat(earlier.stream(), violated.stream()).toList();
     }
 
     /** The most urgent comes first. */
-    public List<Problem> reported() {
-        return reported;
-    }
-
-    /** The problems whose repairs make up the advice. Each is added to those before it, as its {@link Timing} says. */
-    public List<Problem> due() {
-        Optional<Problem> exclusive = reported.stream()
-                .filter(problem -> problem.role().timing() == Timing.ONLY)
-                .findFirst();
-        return exclusive
-                .map(only -> shown().stream()
-                        .dropWhile(problem -> problem.kind() != only.kind())
-                        .filter(problem -> !only.kind().comesBefore(problem.kind()))
-                        .toList())
-                .orElseGet(this::shown);
-    }
-
-    /** The leading fault, and all problems that are not faults. Of those that are put in front, the most urgent is added last. */
-    private List<Problem> shown() {
-        List<Problem> shown = new ArrayList<>(List.of(leading));
-        for (ProblemRole role : ProblemRole.values()) {
-            List<Problem> own = reported.stream()
-                    .filter(problem -> problem.role() == role && !isFault(problem))
-                    .toList();
-            shown.addAll(
-                    Set.of(Timing.AFTER, Timing.ALTERNATIVE, Timing.IF_IDLE).contains(role.timing())
-                            ? own
-                            : own.reversed());
-        }
-        return shown;
+    public List<Problem> all() {
+        return Stream.of(faults, obstacles, later, blockers, offers)
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** A cluster is healthy only if it is available, and no problem has a condition. */
     public ClusterCondition condition() {
-        List<Problem> named = shown().stream()
-                .filter(problem -> problem.condition().isPresent())
-                .toList();
-        return named.reversed().stream()
-                .filter(problem -> problem.role().namesDiagnosis())
-                .findFirst()
-                .or(() -> named.stream()
-                        .min(Comparator.comparing(Problem::severity).reversed().thenComparing(MOST_URGENT_FIRST)))
-                .flatMap(Problem::condition)
+        return verdict(faults)
+                .or(() -> verdict(Stream.of(later, blockers, obstacles)
+                        .flatMap(List::stream)
+                        .sorted(Comparator.comparing(Problem::severity).reversed())
+                        .toList()))
                 .orElse(ClusterCondition.HEALTHY);
     }
 
     public Severity severity() {
-        return Collections.max(reported.stream().map(Problem::severity).toList());
+        return Collections.max(all().stream().map(Problem::severity).toList());
+    }
+
+    /** The obstacles, and the faults up to the one that gives the verdict. */
+    private List<Problem> due() {
+        long unnamed =
+                faults.stream().takeWhile(each -> each.condition().isEmpty()).count();
+        return Stream.concat(obstacles.stream(), faults.stream().limit(unnamed + 1))
+                .toList();
+    }
+
+    /** The steps that follow the repair. */
+    public List<Problem> afterwards() {
+        return Stream.concat(later.stream(), blockers.stream()).toList();
     }
 
     /** The causes of the problems that are repaired first. Those that can wait count only if there is no fault. */
     public List<Cause> mainCauses() {
-        return shown().stream()
-                .filter(problem -> problem.role() != ProblemRole.NO_FAULT)
-                .filter(problem -> !canWait(problem)
-                        || (leading.role() == ProblemRole.NO_FAULT
-                                && !problem.repair().equals(Repair.NONE)))
-                .flatMap(problem -> problem.causes().stream())
-                .toList();
-    }
-
-    private static boolean canWait(Problem problem) {
-        return problem.role() == ProblemRole.OPTIONAL
-                || (problem.role().timing() == Timing.AFTER && !problem.role().namesDiagnosis());
+        boolean sound = verdict(faults).isEmpty();
+        Stream<Problem> waiting = Stream.concat(afterwards().stream(), offers.stream())
+                .filter(problem -> sound && !problem.repair().equals(Repair.NONE));
+        return causesOf(Stream.concat(
+                due().stream().filter(each -> !sound || !each.equals(faults.getLast())), waiting));
     }
 
     /** In the order of the repairs, so that the cause of the first step comes first. */
     public List<Cause> causes(ClusterEvidence evidence) {
-        if (leading.kind() == ProblemKind.ENDED) {
-            return leading.causes();
+        List<Cause> causes = new ArrayList<>(causesOf(due().stream()));
+        if (evidence.subject().ended().isPresent()) {
+            return causes;
         }
-        List<Cause> causes = new ArrayList<>(MemberCauses.of(evidence));
-        for (Problem problem : shown()) {
-            causes.addAll(canWait(problem) ? causes.size() : 0, problem.causes());
+        causes.addAll(MemberCauses.of(evidence));
+        causes.addAll(causesOf(Stream.concat(afterwards().stream(), offers.stream())));
+        causes.addAll(explanations);
+        if (condition() != ClusterCondition.SPLIT) { // the other faults would mix the members of two clusters
+            causes.addAll(
+                    causesOf(faults.stream().filter(each -> each.condition().isPresent())));
         }
-        // In a split, the other faults mix the members of two clusters.
-        reported.stream()
-                .filter(problem -> isFault(problem)
-                        && problem.role() != ProblemRole.NO_FAULT
-                        && !leading.condition().equals(Optional.of(ClusterCondition.SPLIT)))
-                .forEach(problem -> causes.addAll(problem.causes()));
         causes.addAll(MemberCauses.ofFiles(evidence));
         return Cause.factsFirst(NamedSettings.addTo(causes.stream().distinct().toList(), evidence.settings()));
+    }
+
+    private static List<Cause> causesOf(Stream<Problem> problems) {
+        return problems.flatMap(problem -> problem.causes().stream()).toList();
     }
 }

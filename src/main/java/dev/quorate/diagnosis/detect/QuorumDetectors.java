@@ -7,20 +7,19 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.RosterRow;
 import dev.quorate.diagnosis.repair.Repair;
-import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Observation;
-import dev.quorate.model.nodeconfig.Setting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Detectors for a cluster without a quorum that can get it back without losing data, or about which too little is known. */
 final class QuorumDetectors {
@@ -40,7 +39,7 @@ final class QuorumDetectors {
         if (connection.isPresent()) {
             Repair repair = repairs -> RepairOptions.of(repairs.step(Action.REPAIR_CONNECTION, connection.get()))
                     .or(repairs.members().checkHosts());
-            return Optional.of(Problem.of(ProblemKind.HOSTS_UNKNOWN, repair).named(ClusterCondition.TLS_FAILED));
+            return Optional.of(Problem.of(ClusterCondition.NO_QUORUM, repair).named(ClusterCondition.TLS_FAILED));
         }
         if (evidence.client().loginNeedsQuorum()) {
             return checkHostsOr(ClusterCondition.NO_LOGIN, Repair.NONE);
@@ -67,7 +66,7 @@ final class QuorumDetectors {
     private static Optional<Problem> checkHostsOr(ClusterCondition condition, Repair other) {
         Repair repair =
                 repairs -> RepairOptions.of(repairs.members().checkHosts()).or(other.plan(repairs));
-        return Optional.of(Problem.of(ProblemKind.HOSTS_UNKNOWN, repair).named(condition));
+        return Optional.of(Problem.of(ClusterCondition.NO_QUORUM, repair).named(condition));
     }
 
     /**
@@ -80,18 +79,19 @@ final class QuorumDetectors {
         }
         List<String> used = evidence.names(member -> member.data().isPresent());
         if (used.isEmpty()) {
-            return Optional.of(Problem.of(ProblemKind.NOT_CREATED, Repair.of(Action.CREATE_CLUSTER, List.of())));
+            return Optional.of(Problem.of(ClusterCondition.NOT_CREATED, Repair.of(Action.CREATE_CLUSTER, List.of())));
         }
         Repair adopt = repairs -> RepairOptions.of(repairs.step(Action.START_AND_ADOPT, used, evidence.cluster()))
                 .or(repairs.step(Action.FINISH_CREATION).onlyIf(Precondition.Kind.CREATION_INTERRUPTED));
-        return Optional.of(Problem.of(ProblemKind.NOT_CREATED, adopt).named(ClusterCondition.NOT_ADOPTED));
+        return Optional.of(Problem.of(ClusterCondition.NOT_CREATED, adopt).named(ClusterCondition.NOT_ADOPTED));
     }
 
     /** The members may serve others: a busy machine or a firewall looks the same from here. */
     static Optional<Problem> unanswered(ClusterEvidence evidence) {
         if (evidence.client().loginNeedsQuorum()
-                || evidence.names(MemberCondition.RUNS).size()
-                                - unconfigured(evidence).size()
+                || evidence.members(MemberCondition.RUNS::equals).stream()
+                                .filter(member -> !new RosterRow(evidence, member).isMisplaced())
+                                .count()
                         < evidence.votesAtBest().needed()) {
             return Optional.empty();
         }
@@ -102,7 +102,7 @@ final class QuorumDetectors {
                 .map(hint -> Repair.of(Action.REPAIR_CONNECTION, List.of(), hint))
                 .orElse(canWaitLonger(evidence) ? WAIT_LONGER : Repair.NONE);
         Problem problem = Problem.of(
-                ProblemKind.UNANSWERED, repairs -> first.plan(repairs).or(logs.plan(repairs)));
+                ClusterCondition.UNANSWERED, repairs -> first.plan(repairs).or(logs.plan(repairs)));
         return Optional.of(connection.isPresent() ? problem.named(ClusterCondition.TLS_FAILED) : problem);
     }
 
@@ -119,101 +119,10 @@ final class QuorumDetectors {
         return evidence.client().failedHandshake().map(Failure::hint);
     }
 
-    /** A member's address is changed through a quorum, which the members that kept theirs must have. */
-    static Optional<Problem> moved(ClusterEvidence evidence) {
-        Set<String> moved = evidence.site().history().moved();
-        long staying = evidence.members(MemberCondition::canVote).stream()
-                .filter(member -> member.votes() && !moved.contains(member.name()))
-                .count();
-        if (!canStart(evidence)
-                || moved.isEmpty()
-                || staying >= evidence.votesAtBest().needed()) {
-            return Optional.empty();
-        }
-        return evidence.survivor()
-                .map(MemberEvidence::name)
-                .map(best -> Problem.of(
-                        ProblemKind.MOVED,
-                        repairs -> RepairOptions.of(repairs.rebuild()
-                                .continueFrom(
-                                        best,
-                                        "creates a new cluster at the new addresses from the data of %s, which has the most recent data"
-                                                .formatted(best),
-                                        Loss.NONE))));
-    }
-
-    static Optional<Problem> diskFull(ClusterEvidence evidence) {
-        List<String> full = new EvidenceObservations(evidence).failing(Observation.Subject.FREE_SPACE);
-        return Problem.when(
-                canStart(evidence) && !full.isEmpty(),
-                ProblemKind.DISK_FULL,
-                repairs -> RepairOptions.of(repairs.machines().freeSpace(full, MachineAdvice.SpaceUse.START)));
-    }
-
-    /** A difference from the cluster file is a cause only if a member has failed with it, or if enough members run for a quorum. */
-    static Optional<Problem> misconfigured(ClusterEvidence evidence) {
-        boolean enoughRun = !evidence.tooFewRun() || !unconfigured(evidence).isEmpty();
-        List<String> names = MemberEvidence.names(evidence.members(MemberCondition::canVote).stream()
-                .filter(member -> member.misconfigured() && !member.is(ServiceStatus.State.STOPPED))
-                .filter(member ->
-                        member.hasProcess() ? enoughRun || member.keepsFailing() : evidence.needsNewFiles(member))
-                .toList());
-        if (!canStart(evidence) || names.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(Problem.of(
-                ProblemKind.MISCONFIGURED,
-                unconfigured(evidence),
-                repairs -> RepairOptions.of(repairs.step(Action.CONFIGURE_MEMBERS, names))
-                        .or(repairs.step(Action.SHOW_DRIFT))));
-    }
-
-    /** No member is stopped, so starting them does not help. */
-    static Optional<Problem> leaderless(ClusterEvidence evidence) {
-        return Problem.when(
-                canStart(evidence) && evidence.names(MemberCondition.STOPPED).isEmpty(),
-                ProblemKind.LEADERLESS,
-                readLogs("the logs may show why the members cannot elect a leader"));
-    }
-
-    static Optional<Problem> stopped(ClusterEvidence evidence) {
-        return Problem.when(
-                canStart(evidence) && !evidence.names(MemberCondition.STOPPED).isEmpty(),
-                ProblemKind.STOPPED,
-                repairs -> RepairOptions.of(repairs.members().steps(evidence.members(MemberCondition::needsData)))
-                        .precededBy(List.of(repairs.members().startMajority())));
-    }
-
-    /** Whether enough members have their data for a quorum. */
-    private static boolean canStart(ClusterEvidence evidence) {
-        return evidence.votesAtBest().present();
-    }
-
-    /** One cause for each member that runs without the address of its cluster file. More time would not make it answer. */
-    private static List<Cause> unconfigured(ClusterEvidence evidence) {
-        return evidence.members(MemberCondition.RUNS::equals).stream()
-                .filter(MemberEvidence::misconfigured)
-                .flatMap(member -> evidence.settings().of(member.name()).stream())
-                .filter(member -> member.effective(Setting.LISTEN_CLIENT_URLS.flag())
-                        .filter(member::isDefault)
-                        .isPresent())
-                .map(member -> MemberAddresses.onlyLocal(member.member(), Setting.LISTEN_CLIENT_URLS.flag()))
-                .toList();
-    }
-
     /** What to do if all silent members listen elsewhere than the cluster file says. They may well be serving there. */
     private static Optional<String> changedClientUrls(ClusterEvidence evidence) {
-        boolean changed = evidence.members(MemberCondition.RUNS::equals).stream()
-                .allMatch(member -> member.misconfigured()
-                        && new MemberAddresses(evidence)
-                                        .wanted(member)
-                                        .flatMap(wanted -> evidence.settings()
-                                                .of(member.name())
-                                                .map(found -> found.unlike(wanted)))
-                                        .orElse(List.of())
-                                        .stream()
-                                        .anyMatch(entry -> entry.setting().equals(Setting.LISTEN_CLIENT_URLS.flag())));
-        if (!changed || !evidence.site().runs().isAdopted()) {
+        if (!evidence.members(MemberCondition.RUNS::equals).stream()
+                .allMatch(member -> member.misconfigured() && new RosterRow(evidence, member).hasMovedClients())) {
             return Optional.empty();
         }
         return evidence.site()
@@ -224,5 +133,95 @@ final class QuorumDetectors {
                                 .formatted(
                                         cluster.name(),
                                         cluster.members().getFirst().sshHost()));
+    }
+
+    /** Enough members have their data for a quorum. The rung is the first that their state calls for. */
+    static Optional<Problem> startable(ClusterEvidence evidence) {
+        if (!evidence.votesAtBest().present()) {
+            return Optional.empty();
+        }
+        List<String> full = new EvidenceObservations(evidence).failing(Observation.Subject.FREE_SPACE);
+        return moved(evidence)
+                .or(() -> Problem.when(
+                        !full.isEmpty(),
+                        ClusterCondition.DISK_FULL,
+                        repairs -> RepairOptions.of(repairs.machines().freeSpace(full, MachineAdvice.SpaceUse.START))))
+                .or(() -> misconfigured(evidence))
+                .or(() -> Problem.when(
+                        cannotStart(evidence),
+                        ClusterCondition.CANNOT_START,
+                        repairs -> RepairOptions.of(repairs.members().startMajority())))
+                .or(() -> Problem.when(
+                        evidence.names(MemberCondition.STOPPED).isEmpty(),
+                        ClusterCondition.LEADERLESS,
+                        readLogs("the logs may show why the members cannot elect a leader")))
+                .or(() -> Optional.of(Problem.of(
+                        ClusterCondition.STOPPED,
+                        repairs -> RepairOptions.of(
+                                        repairs.members().steps(evidence.members(MemberCondition::needsData)))
+                                .precededBy(List.of(repairs.members().startMajority())))));
+    }
+
+    /** A member's address is changed through a quorum, which the members that kept theirs must have. */
+    private static Optional<Problem> moved(ClusterEvidence evidence) {
+        List<String> moved =
+                evidence.names(member -> evidence.site().history().moved().contains(member.name())
+                        || new RosterRow(evidence, member).wrongEntry().isPresent());
+        long staying = evidence.members(MemberCondition::canVote).stream()
+                .filter(member -> member.votes() && !moved.contains(member.name()))
+                .count();
+        return evidence.survivor()
+                .filter(_ ->
+                        !moved.isEmpty() && staying < evidence.votesAtBest().needed())
+                .map(MemberEvidence::name)
+                .map(best -> Problem.of(
+                        ClusterCondition.MOVED,
+                        repairs -> RepairOptions.of(repairs.rebuild()
+                                .continueFrom(
+                                        best,
+                                        "creates a new cluster at the new addresses from the data of %s, which has the most recent data"
+                                                .formatted(best),
+                                        Loss.NONE))));
+    }
+
+    /** Another difference from the cluster file is a cause only if a member has failed with it, or if enough members run for a quorum. */
+    private static Optional<Problem> misconfigured(ClusterEvidence evidence) {
+        List<String> misplaced = RosterRow.misplaced(evidence);
+        List<MemberEvidence> wrong = evidence.members(MemberCondition::canVote).stream()
+                .filter(member -> !member.is(ServiceStatus.State.STOPPED))
+                .filter(member -> misplaced.contains(member.name())
+                        || (member.misconfigured()
+                                && (member.hasProcess()
+                                        ? !evidence.tooFewRun() || member.keepsFailing()
+                                        : evidence.needsNewFiles(member))))
+                .filter(member -> member.misconfigured()
+                        || !new RosterRow(evidence, member).wrongSettings().isEmpty())
+                .toList();
+        // Enough members that run may have a quorum, and serve clients on their own hosts.
+        long silent = evidence.members(MemberCondition.RUNS::equals).stream()
+                .filter(member -> !member.keepsFailing())
+                .count();
+        return Problem.when(
+                !wrong.isEmpty(),
+                silent >= evidence.votesAtBest().needed()
+                        ? ClusterCondition.UNANSWERED
+                        : ClusterCondition.MISCONFIGURED,
+                repairs -> RepairOptions.of(repairs.members().correct(wrong))
+                        .or(
+                                evidence.subject().unknown().isEmpty()
+                                        ? List.of(repairs.step(Action.SHOW_DRIFT))
+                                        : List.of()));
+    }
+
+    private static boolean cannotStart(ClusterEvidence evidence) {
+        long blocked = evidence.members(MemberCondition::canVote).stream()
+                .filter(member -> member.votes()
+                        && (member.rejectsSetting()
+                                || member.keepsFailing()
+                                || StartObstacles.of(evidence, member).stream()
+                                        .anyMatch(fact -> !fact.is(HostFact.Kind.OTHER_DIRECTORY))))
+                .count();
+        return evidence.votesAtBest().healthy() - blocked
+                < evidence.votesAtBest().needed();
     }
 }

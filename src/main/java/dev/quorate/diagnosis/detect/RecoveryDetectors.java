@@ -9,19 +9,27 @@ import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.ClusterSides;
+import dev.quorate.diagnosis.evidence.MemberCondition;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.repair.RebuildAdvice;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.kernel.finding.Severity;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.HashVerdict;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
  * The detector for an unfinished recovery. Continuing it is the main advice only where that cannot cost writes that the operator has
- * not given up already: the cluster may have served since. Where that depends on other problems, it finds one problem for each case.
+ * not given up already: the cluster may have served since.
  */
 record RecoveryDetectors(ClusterEvidence evidence, UnfinishedRecovery recovery) {
 
@@ -33,53 +41,102 @@ record RecoveryDetectors(ClusterEvidence evidence, UnfinishedRecovery recovery) 
     /** The step that continues the recovery. */
     private interface Continuation extends Function<Repairs, Advice> {}
 
-    static Stream<Problem> unfinished(ClusterEvidence evidence) {
-        return evidence.site().recovery().stream()
-                .flatMap(recovery -> new RecoveryDetectors(evidence, recovery).problems());
+    /** When to continue, compared with the repair that the rest of the ladder has. */
+    private enum Turn {
+        INSTEAD,
+        FIRST,
+        OPTIONAL,
+        LATER
     }
 
-    private Stream<Problem> problems() {
+    private record Rung(Turn turn, List<Cause> causes, Repair repair) {
+
+        Problem problem() {
+            return switch (turn) {
+                case INSTEAD -> Problem.of(ClusterCondition.RECOVERING, causes, repair);
+                case FIRST -> Problem.of(ClusterCondition.RECOVERING, causes, repair.preferred());
+                case OPTIONAL -> Problem.of(causes, repairs -> repairs.next().orElse(repair.plan(repairs)));
+                case LATER -> Problem.of(causes, repair);
+            };
+        }
+    }
+
+    static Optional<Problem> unfinished(ClusterEvidence evidence) {
+        return find(evidence, turn -> turn != Turn.LATER);
+    }
+
+    static Optional<Problem> toFinish(ClusterEvidence evidence) {
+        return find(evidence, Turn.LATER::equals);
+    }
+
+    private static Optional<Problem> find(ClusterEvidence evidence, Predicate<Turn> due) {
+        return evidence.site()
+                .recovery()
+                .map(recovery -> new RecoveryDetectors(evidence, recovery).rung())
+                .filter(rung -> due.test(rung.turn()))
+                .map(rung -> rung.problem().rated(Severity.WARNING));
+    }
+
+    private Rung rung() {
         if (recovery.holder().isPresent()) {
             Cause running = Cause.fact(
                     Cause.Kind.RECOVERY_OPEN,
                     "a recovery is running now: " + recovery.holder().get());
-            return Stream.of(
-                    Problem.of(ProblemKind.RECOVERY_HALF_DONE, List.of(running), Repair.of(Action.WAIT, List.of())));
+            return new Rung(Turn.INSTEAD, List.of(running), Repair.of(Action.WAIT, List.of()));
         }
         if (!recovery.phaseKnown()) {
-            return Stream.of(problem(
-                    ProblemKind.RECOVERY_TO_FINISH,
+            return problem(
+                    Turn.LATER,
                     orAbort("the members are serving, so their volumes were not read to see how far it got")
                             + ", which keeps the data that they serve",
-                    Repair.NONE));
+                    Repair.NONE);
         }
         if (recovery.lack().isPresent()) {
-            return Stream.of(ofOtherMachine(recovery.lack().get()));
+            return ofOtherMachine(recovery.lack().get());
         }
         return switch (recovery.phase()) {
-            case PREPARING -> Stream.of(preparing());
-            case REPLACING -> Stream.of(obsolete(ProblemKind.RECOVERY_OUTLIVED), replacing());
+            case PREPARING -> preparing();
+            case REPLACING -> works() ? obsolete() : replacing();
             case STARTING -> starting();
-            case JOINING -> Stream.of(joining());
+            case JOINING -> joining();
             case VERIFIED ->
-                Stream.of(continued(
-                        ProblemKind.RECOVERY_TO_FINISH,
+                continued(
+                        Turn.LATER,
                         "the new cluster was complete",
-                        resume("deletes the temporary files of the recovery")));
+                        resume("deletes the temporary files of the recovery"));
             case IN_PLACE -> inPlace();
-            case OBSOLETE_WHILE_REPLACING ->
-                Stream.of(serves() ? obsolete(ProblemKind.RECOVERY_OPTIONAL) : beginAgain());
-            case OBSOLETE -> Stream.of(obsolete(ProblemKind.RECOVERY_OPTIONAL));
+            case OBSOLETE_WHILE_REPLACING -> serves() ? obsolete() : beginAgain();
+            case OBSOLETE -> obsolete();
         };
     }
 
+    /** Whether the cluster works as it is, whatever the record of the recovery says. */
+    private boolean works() {
+        return evidence.allServe()
+                && canBeVerified()
+                && new ClusterSides(evidence).all().size() < 2;
+    }
+
+    private boolean canBeVerified() {
+        boolean faulty = evidence.state()
+                .filter(ClusterState::quorum)
+                .filter(state -> state.writesHang()
+                        || !state.alarms().isEmpty()
+                        || evidence.client().serving().hashes().verdict() instanceof HashVerdict.Different
+                        || !evidence.members(Set.of(MemberCondition.DAMAGED, MemberCondition.NO_LEADER)::contains)
+                                .isEmpty())
+                .isPresent();
+        boolean full = !evidence.quorum() && evidence.members().stream().anyMatch(MemberEvidence::diskFull);
+        return !faulty && !full && evidence.allExpired().isEmpty();
+    }
+
     /** An abort cancels nothing if all members have their new data, or if the data can be taken from the survivor again. */
-    private Problem ofOtherMachine(UnfinishedRecovery.Lack lack) {
+    private Rung ofOtherMachine(UnfinishedRecovery.Lack lack) {
         RecoveryPhase phase = recovery.phase();
         Continuation abort = repairs -> repairs.step(Action.ABORT_RECOVERY);
         if (phase != RecoveryPhase.PREPARING && phase != RecoveryPhase.REPLACING) {
             return continued(
-                    ProblemKind.RECOVERY_TO_CONTINUE,
+                    Turn.FIRST,
                     "the new cluster has its data, and keeps it if the recovery is aborted; this machine does not have the source of that data",
                     abort);
         }
@@ -89,7 +146,7 @@ record RecoveryDetectors(ClusterEvidence evidence, UnfinishedRecovery recovery) 
                 : "no data has been replaced yet";
         if (lack == UnfinishedRecovery.Lack.SURVIVING_DATA) {
             return continued(
-                    halfDone ? ProblemKind.RECOVERY_HALF_DONE : ProblemKind.RECOVERY_TO_CONTINUE,
+                    halfDone ? Turn.INSTEAD : Turn.FIRST,
                     state
                             + "; the surviving data was saved on another machine, so continue there, or abort the recovery and begin again",
                     abort);
@@ -97,10 +154,10 @@ record RecoveryDetectors(ClusterEvidence evidence, UnfinishedRecovery recovery) 
         String howToContinue =
                 state + "; to continue the recovery, run that command with your own copy of the snapshot";
         if (!halfDone) {
-            return problem(ProblemKind.RECOVERY_OPTIONAL, orAbort(howToContinue), Repair.NONE);
+            return problem(Turn.OPTIONAL, orAbort(howToContinue), Repair.NONE);
         }
         return problem(
-                ProblemKind.RECOVERY_HALF_DONE,
+                Turn.INSTEAD,
                 howToContinue,
                 repairs -> RepairOptions.of(repairs.rebuild()
                                 .restoreOther(
@@ -109,20 +166,20 @@ record RecoveryDetectors(ClusterEvidence evidence, UnfinishedRecovery recovery) 
                         .or(abort.apply(repairs).onlyIf(Precondition.Kind.RECOVERY_UNWANTED)));
     }
 
-    private Problem preparing() {
+    private Rung preparing() {
         String state = "no data has been replaced yet";
         return evidence.tooFewRun() && recovery.age().compareTo(RECENT) < 0
-                ? continued(ProblemKind.RECOVERY_TO_CONTINUE, state, this::replaceData)
-                : continued(ProblemKind.RECOVERY_OPTIONAL, orAbort(state), this::replaceDataIfWanted);
+                ? continued(Turn.FIRST, state, this::replaceData)
+                : continued(Turn.OPTIONAL, orAbort(state), this::replaceDataIfWanted);
     }
 
     /** The usual repairs wait while nothing serves: they would start members of two clusters, or use the old data. */
-    private Problem replacing() {
+    private Rung replacing() {
         String state = "only some members have their new data";
         if (serves()) {
-            return continued(ProblemKind.RECOVERY_OPTIONAL, state, this::replaceDataIfWanted);
+            return continued(Turn.OPTIONAL, state, this::replaceDataIfWanted);
         }
-        return problem(ProblemKind.RECOVERY_HALF_DONE, state, repairs -> {
+        return problem(Turn.INSTEAD, state, repairs -> {
             if (recovery.silent().isEmpty()) {
                 return RepairOptions.of(replaceData(repairs))
                         .or(repairs.step(Action.ABORT_RECOVERY).onlyIf(Precondition.Kind.RECOVERY_UNWANTED));
@@ -136,52 +193,45 @@ record RecoveryDetectors(ClusterEvidence evidence, UnfinishedRecovery recovery) 
         });
     }
 
-    private Stream<Problem> starting() {
+    private Rung starting() {
         String state = "all members have their new data";
         String effect = "starts and verifies the new cluster";
-        return Stream.of(
-                continued(ProblemKind.RECOVERY_TO_CONTINUE, state, resume(effect)),
-                continued(ProblemKind.RECOVERY_AFTER_REPAIR, state, resume("after that repair: " + effect)));
+        return canBeVerified()
+                ? continued(Turn.FIRST, state, resume(effect))
+                : continued(Turn.LATER, state, resume("after that repair: " + effect));
     }
 
-    private Problem joining() {
+    private Rung joining() {
         String state = "the new cluster has started, but not all members have joined it";
         return serves() && recovery.silent().isEmpty()
-                ? continued(
-                        ProblemKind.RECOVERY_TO_CONTINUE,
-                        state,
-                        resume("lets the other members join; no data is replaced a second time"))
-                : continued(
-                        ProblemKind.RECOVERY_TO_FINISH,
-                        orAbort(state),
-                        resume("after that repair: completes the recovery"));
+                ? continued(Turn.FIRST, state, resume("lets the other members join; no data is replaced a second time"))
+                : continued(Turn.LATER, orAbort(state), resume("after that repair: completes the recovery"));
     }
 
-    private Stream<Problem> inPlace() {
-        return Stream.of(
-                continued(
-                        ProblemKind.RECOVERY_OUTLIVED,
+    private Rung inPlace() {
+        return works()
+                ? continued(
+                        Turn.OPTIONAL,
                         orAbort("all members are available"),
-                        repairs -> repairs.step(
-                                Action.COMPLETE_IN_PLACE,
-                                recovery.line(),
-                                "completes the recovery, if it had already reduced the cluster to one member")),
-                continued(
-                        ProblemKind.RECOVERY_TO_CONTINUE,
+                        completeInPlace("completes the recovery, if it had already reduced the cluster to one member"))
+                : continued(
+                        Turn.FIRST,
                         "some members may not have rejoined yet",
-                        repairs -> repairs.step(
-                                Action.COMPLETE_IN_PLACE,
-                                recovery.line(),
-                                "continues the recovery; the other members copy the data of the surviving member")));
+                        completeInPlace(
+                                "continues the recovery; the other members copy the data of the surviving member"));
+    }
+
+    private Continuation completeInPlace(String effect) {
+        return repairs -> repairs.step(Action.COMPLETE_IN_PLACE, recovery.line(), effect);
     }
 
     private boolean serves() {
         return evidence.quorum() || evidence.loginRefusal().isPresent();
     }
 
-    private Problem beginAgain() {
+    private Rung beginAgain() {
         return problem(
-                ProblemKind.RECOVERY_HALF_DONE,
+                Turn.INSTEAD,
                 "only some members have their new data, and the recovery cannot be continued, because it is too old or its snapshot or the members have changed",
                 repairs -> RepairOptions.of(repairs.rebuild()
                                 .restoreOther("restarts the recovery with the same snapshot or another one")
@@ -189,21 +239,20 @@ record RecoveryDetectors(ClusterEvidence evidence, UnfinishedRecovery recovery) 
                         .or(repairs.rebuild().restore()));
     }
 
-    private Problem obsolete(ProblemKind kind) {
+    private Rung obsolete() {
         return problem(
-                kind,
+                Turn.OPTIONAL,
                 "the recovery cannot be continued, because it is too old or its snapshot, the members or their data have changed; to abort it, run "
                         + abortCommand(),
                 Repair.NONE);
     }
 
     /** What the command would do is not known while a host does not answer, so it is not preferred then. */
-    private Problem continued(ProblemKind kind, String state, Continuation step) {
+    private Rung continued(Turn kind, String state, Continuation step) {
         if (recovery.silent().isEmpty()) {
             return problem(kind, state, repairs -> RepairOptions.of(step.apply(repairs)));
         }
-        return problem(
-                kind.role() == ProblemRole.PREFERRED ? ProblemKind.RECOVERY_OPTIONAL : kind, state, this::startHosts);
+        return problem(kind == Turn.FIRST ? Turn.OPTIONAL : kind, state, this::startHosts);
     }
 
     private Continuation resume(String effect) {
@@ -231,11 +280,11 @@ record RecoveryDetectors(ClusterEvidence evidence, UnfinishedRecovery recovery) 
         return evidence.target().advise(Action.ABORT_RECOVERY, List.of()).command();
     }
 
-    private Problem problem(ProblemKind kind, String state, Repair repair) {
+    private Rung problem(Turn kind, String state, Repair repair) {
         String interrupted =
                 "interrupted: %s, started %s ago".formatted(recovery.line(), DurationText.rough(recovery.age()));
         List<Cause> causes =
                 List.of(Cause.fact(Cause.Kind.RECOVERY_OPEN, interrupted), Cause.fact(Cause.Kind.RECOVERY_OPEN, state));
-        return Problem.of(kind, causes, repair).rated(Severity.WARNING);
+        return new Rung(kind, causes, repair);
     }
 }

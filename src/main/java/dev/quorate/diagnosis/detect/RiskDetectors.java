@@ -16,6 +16,7 @@ import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.format.store.Integrity;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.finding.Severity;
@@ -35,10 +36,13 @@ final class RiskDetectors {
 
     private RiskDetectors() {}
 
-    static Optional<Problem> quota(ClusterEvidence evidence, List<Finding> findings) {
+    static Optional<Problem> quota(ClusterEvidence evidence) {
+        List<Finding> findings = CheckTable.findings("quota", evidence);
+        if (findings.isEmpty()) {
+            return Optional.empty();
+        }
         Severity severity = findings.getFirst().severity();
         return Problem.ifAny(
-                        ProblemKind.FILLING_UP,
                         MemberCauses.fullest(evidence),
                         Repair.of(repairs -> repairs.space().options().next()))
                 .map(problem -> severity == Severity.BLOCKER
@@ -46,28 +50,33 @@ final class RiskDetectors {
                         : problem.rated(severity));
     }
 
-    static Optional<Problem> fullDisk(ClusterEvidence evidence, List<Finding> findings) {
+    static Optional<Problem> fullDisk(ClusterEvidence evidence) {
+        List<Finding> findings = CheckTable.findings("disk-space", evidence);
         List<String> full = blocked(evidence, findings);
         return Problem.when(
                 evidence.quorum() && !full.isEmpty(),
-                ProblemKind.SERVES_ON_FULL_DISK,
+                ClusterCondition.SERVES_ON_FULL_DISK,
                 repairs -> RepairOptions.of(repairs.machines().freeSpace(full, MachineAdvice.SpaceUse.NEXT_LOG_FILE)));
     }
 
     /** Some clusters, such as one for Kubernetes events, are kept in memory on purpose. */
-    static Optional<Problem> temporaryStorage(ClusterEvidence evidence, List<Finding> findings) {
-        List<Cause> causes = findings.stream()
-                .map(found -> Cause.of(Cause.Kind.TEMPORARY_STORAGE, found, found.message()))
-                .toList();
-        return Optional.of(Problem.of(
-                        ProblemKind.STORAGE_TEMPORARY,
-                        causes,
+    static Optional<Problem> temporaryStorage(ClusterEvidence evidence) {
+        return Problem.ifAny(
+                        temporaryData(evidence),
                         repairs -> RepairOptions.of(repairs.step(
                                         Action.MOVE_DATA,
                                         evidence.reporting(HostFact.Kind.VOLATILE),
-                                        findings.getFirst().remedy())
+                                        CheckTable.findings("temporary-storage", evidence)
+                                                .getFirst()
+                                                .remedy())
                                 .onlyIf(Precondition.Kind.DATA_MUST_LAST)))
-                .rated(Severity.WARNING));
+                .map(problem -> problem.rated(Severity.WARNING));
+    }
+
+    static List<Cause> temporaryData(ClusterEvidence evidence) {
+        return CheckTable.findings("temporary-storage", evidence).stream()
+                .map(found -> Cause.of(Cause.Kind.TEMPORARY_STORAGE, found, found.message()))
+                .toList();
     }
 
     /** The members whose hosts have a blocker. */
@@ -81,10 +90,11 @@ final class RiskDetectors {
                 .toList();
     }
 
-    static Optional<Problem> clocks(ClusterEvidence evidence, List<Finding> findings) {
+    static Optional<Problem> clocks(ClusterEvidence evidence) {
+        List<Finding> findings = CheckTable.findings("host-clock", evidence);
         List<String> wrong = blocked(evidence, findings);
         return Problem.ifAny(
-                ProblemKind.CLOCK_WRONG,
+                ClusterCondition.CLOCK_WRONG,
                 wrong.stream()
                         .map(name -> Cause.fact(
                                 Cause.Kind.CLOCK_WRONG,
@@ -101,12 +111,14 @@ final class RiskDetectors {
             LogCauses.ongoing(evidence, member)
                     .ifPresent(known -> remedies.put(member.name(), known.remedyFor(member.name())));
         }
-        return Problem.when(
-                !remedies.isEmpty(), ProblemKind.ERROR_RECURS, Repair.each(Action.CHANGE_SETTING, remedies));
+        return Problem.when(!remedies.isEmpty(), Repair.each(Action.CHANGE_SETTING, remedies));
     }
 
     /** What the host shows of a process that runs: it hangs, or it would not survive a restart. */
     static Optional<Problem> processes(ClusterEvidence evidence) {
+        if (evidence.site().served().values().stream().anyMatch(Integrity.Damaged.class::isInstance)) {
+            return Optional.empty(); // it must stop at once
+        }
         List<Cause> causes = new ArrayList<>();
         Map<String, String> remedies = new LinkedHashMap<>();
         for (MemberEvidence member : evidence.members()) {
@@ -120,14 +132,14 @@ final class RiskDetectors {
                 }
             }
         }
-        return Problem.ifAny(ProblemKind.PROCESS_AT_RISK, causes, Repair.each(Action.REMOVE_OBSTACLE, remedies))
+        return Problem.ifAny(causes, Repair.each(Action.REMOVE_OBSTACLE, remedies))
                 .map(problem -> evidence.quorum() ? problem.named(ClusterCondition.AT_RISK) : problem);
     }
 
     /** A check that could have found a fault has failed. */
     static Optional<Problem> unverified(ClusterEvidence evidence) {
         boolean failed = new EvidenceObservations(evidence).unchecked().stream().anyMatch(Observation::preventsHealthy);
-        return Problem.when(failed, ProblemKind.UNVERIFIED, Repair.of(Repairs::checkAgain));
+        return Problem.when(failed, ClusterCondition.UNVERIFIED, Repair.of(Repairs::checkAgain));
     }
 
     /** etcd refuses to promote a member that it lists as a voter, so such a learner must join again. */
@@ -143,7 +155,7 @@ final class RiskDetectors {
                                     state.asListed().votes().voters(),
                                     state.votes().tolerance());
                     return Problem.of(
-                            ProblemKind.VOTES_DIFFER,
+                            ClusterCondition.VOTES_DIFFER,
                             List.of(
                                     Cause.fact(
                                             Cause.Kind.VOTE_DIFFERS,
@@ -175,7 +187,7 @@ final class RiskDetectors {
                         .findFirst())
                 .map(
                         learner -> Problem.of(
-                                ProblemKind.LEARNER_INCOMPLETE,
+                                ClusterCondition.AT_RISK,
                                 List.of(
                                         Cause.fact(
                                                 Cause.Kind.DATA_DIFFERS,
@@ -199,14 +211,16 @@ final class RiskDetectors {
                 .filter(evidence.site().history().outsiders()::contains)
                 .findFirst()
                 .map(learner -> Problem.of(
-                        ProblemKind.JOIN_UNFINISHED,
+                        ClusterCondition.JOINING,
                         Repair.of(Action.REPLACE_MEMBER, List.of(learner), "its join was not completed; ")));
     }
 
     /** Other rules have the advice for a member that is down with a fatal error. */
     static Optional<Problem> crashes(ClusterEvidence evidence) {
         List<Cause> causes = evidence.members().stream()
-                .filter(member -> member.lastError().isEmpty())
+                .filter(member -> member.lastError().isEmpty()
+                        && evidence.votesAtBest().present()
+                        && evidence.conditionOf(member).canVote())
                 .flatMap(member -> evidence
                         .log(member)
                         .map(RecentErrors::recurring)
@@ -216,7 +230,6 @@ final class RiskDetectors {
                 .toList();
         List<String> names = causes.stream().map(Cause::member).toList();
         return Problem.ifAny(
-                        ProblemKind.KEEPS_CRASHING,
                         causes,
                         Repair.of(
                                 Action.REMOVE_OBSTACLE,

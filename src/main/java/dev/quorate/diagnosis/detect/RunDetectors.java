@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.detect;
 
 import dev.quorate.cluster.advice.Action;
+import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
@@ -22,24 +23,26 @@ final class RunDetectors {
 
     private RunDetectors() {}
 
-    /** A report that has a remedy is an obstacle, because the other advice would fail or not last. The others only explain. */
-    static Stream<Problem> reports(ClusterEvidence evidence) {
-        List<Cause> causes = new ArrayList<>();
+    /** A report that has a remedy is an obstacle, because the other advice would fail or not last. */
+    static Optional<Problem> reports(ClusterEvidence evidence) {
         Map<String, String> remedies = new LinkedHashMap<>();
         for (MemberEvidence member : evidence.members()) {
-            for (HostFact problem : evidence.site().runs().of(member)) {
-                if (problem.kind() != HostFact.Kind.READY || evidence.denial().isPresent()) {
-                    cause(member, problem).ifPresent(causes::add);
-                }
-                if (comesFirst(evidence, member, problem)) {
-                    remedies.putIfAbsent(member.name(), problem.remedy());
-                }
-            }
+            evidence.site().runs().of(member).stream()
+                    .filter(problem -> comesFirst(evidence, member, problem))
+                    .forEach(problem -> remedies.putIfAbsent(member.name(), problem.remedy()));
         }
         return remedies.isEmpty()
-                ? Problem.ifAny(ProblemKind.RUNTIME_REPORTS, causes, Repair.NONE).stream()
-                : Stream.of(Problem.of(
-                        ProblemKind.RUNTIME_PREVENTS_START, causes, Repair.each(Action.REMOVE_OBSTACLE, remedies)));
+                ? Optional.empty()
+                : Optional.of(Problem.of(causes(evidence), Repair.each(Action.REMOVE_OBSTACLE, remedies)));
+    }
+
+    static List<Cause> causes(ClusterEvidence evidence) {
+        Stream<Cause> reports = evidence.members().stream()
+                .flatMap(member -> evidence.site().runs().of(member).stream()
+                        .filter(problem -> problem.kind() != HostFact.Kind.READY
+                                || evidence.denial().isPresent())
+                        .flatMap(problem -> cause(member, problem).stream()));
+        return Stream.concat(ofVolume(evidence).stream(), reports).toList();
     }
 
     /** A minority without its disks has got the data again from the others, so it is only reported. */
@@ -50,34 +53,31 @@ final class RunDetectors {
                 .toList();
         return names.size() < state.votes().needed()
                 ? Optional.empty()
-                : Problem.ifAny(ProblemKind.DISK_MISSING, causes, Repair.of(Action.MOUNT_DISK, names));
+                : Problem.ifAny(ClusterCondition.DISK_MISSING, causes, Repair.of(Action.MOUNT_DISK, names));
     }
 
     /** An only member has nobody to compare its data with. Once clients or a restore have filled its store, a released volume is only named. */
     static Optional<Problem> newVolume(ClusterEvidence evidence, ClusterState state) {
-        boolean lost =
-                evidence.fallenFrom().isPresent() || state.leaderRevision().equals(Optional.of(1L));
-        return evidence.site()
-                .runs()
-                .first(HostFact.Kind.NEW_VOLUME)
-                .filter(volume -> lost || volume.hasRemedy())
-                .map(volume -> {
-                    String member = evidence.members().getFirst().name();
-                    List<Cause> causes = List.of(Cause.fact(Cause.Kind.DATA_REPLACED, member, volume.what()));
-                    if (!lost) {
-                        return Problem.of(ProblemKind.NEW_VOLUME, causes, Repair.NONE);
-                    }
-                    Repair copy = volume.hasRemedy()
-                            ? Repair.of(Action.REMOVE_OBSTACLE, List.of(member), volume.remedy())
-                            : Repair.NONE;
-                    return evidence.fallenFrom().isPresent()
-                            ? Problem.of(ProblemKind.NEW_VOLUME, causes, copy)
-                            : Problem.of(
-                                            ProblemKind.NEW_VOLUME,
-                                            causes,
-                                            repairs -> copy.plan(repairs).or(repairs.step(Action.LIST_SNAPSHOTS)))
-                                    .named(ClusterCondition.REPLACED_DATA);
-                });
+        return evidence.fallenFrom().isEmpty() && state.leaderRevision().equals(Optional.of(1L))
+                ? Problem.ifAny(
+                        ClusterCondition.REPLACED_DATA,
+                        ofVolume(evidence),
+                        repairs -> RepairOptions.of(repairs.rebuild().fromReleasedVolume())
+                                .or(repairs.step(Action.LIST_SNAPSHOTS)))
+                : Optional.empty();
+    }
+
+    private static List<Cause> ofVolume(ClusterEvidence evidence) {
+        return evidence.site().runs().first(HostFact.Kind.NEW_VOLUME).stream()
+                .filter(volume -> volume.hasRemedy() || isEmpty(evidence))
+                .map(volume -> Cause.fact(
+                        Cause.Kind.DATA_REPLACED, evidence.members().getFirst().name(), volume.what()))
+                .toList();
+    }
+
+    private static boolean isEmpty(ClusterEvidence evidence) {
+        return evidence.fallenFrom().isPresent()
+                || evidence.state().flatMap(ClusterState::leaderRevision).orElse(1L) == 1;
     }
 
     private static Optional<Cause> cause(MemberEvidence member, HostFact problem) {
@@ -128,15 +128,15 @@ final class RunDetectors {
                 }
             }
         }
-        boolean lost = evidence.fallenFrom().isPresent()
-                || evidence.state().flatMap(ClusterState::leaderRevision).orElse(1L) == 1;
+
         boolean usable = remedies.size() == evidence.members().size()
                 && evidence.site().recovery().isEmpty()
                 && evidence.members().stream().noneMatch(MemberEvidence::failedOnSetting);
-        if (!lost || !usable || evidence.past().snapshot().isPresent()) {
-            return Problem.ifAny(ProblemKind.UNUSED_DATA, causes, Repair.NONE);
+        if (!isEmpty(evidence) || !usable || evidence.past().snapshot().isPresent()) {
+            return Optional.empty();
         }
-        return Problem.ifAny(ProblemKind.UNUSED_DATA, causes, Repair.each(Action.CHANGE_SETTING, remedies))
+        return Problem.ifAny(
+                        causes, Repair.each(Action.CHANGE_SETTING, remedies).preferred())
                 .map(problem -> new UnformedCluster(evidence).hasNoTrace()
                         ? problem.named(ClusterCondition.MISCONFIGURED)
                         : problem);

@@ -13,6 +13,8 @@ import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.MassDeletion;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.RosterRow;
+import dev.quorate.diagnosis.load.PathTrial;
 import dev.quorate.diagnosis.load.Traffic;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
@@ -59,7 +61,7 @@ final class ServingDetectors {
                                 ? ""
                                 : ", or the member was started with a write-ahead log that is older than its database");
         return Optional.of(Problem.of(
-                ProblemKind.WRITES_HANG,
+                ClusterCondition.WRITES_HANG,
                 repairs -> RepairOptions.of(repairs.members().readLogs(List.of(), why))
                         .or(repairs.step(Action.RESTART_ETCD, List.of(leader)))
                         .or(
@@ -73,7 +75,7 @@ final class ServingDetectors {
     /** A restart cures a hang, but makes no disk faster. */
     private static Problem slowWrites() {
         return Problem.of(
-                        ProblemKind.WRITES_HANG,
+                        ClusterCondition.WRITES_HANG,
                         repairs -> RepairOptions.of(repairs.members()
                                 .readLogs(List.of(), "a disk is probably slow; see runbook slow-disk")))
                 .named(ClusterCondition.WRITES_SLOW);
@@ -85,7 +87,7 @@ final class ServingDetectors {
             return Optional.empty();
         }
         return Optional.of(Problem.of(
-                ProblemKind.NO_SPACE,
+                ClusterCondition.NO_SPACE,
                 MemberCauses.fullest(evidence),
                 repairs -> (hasRoom(evidence, state)
                                 ? RepairOptions.of(repairs.step(Action.DISARM_SPACE_ALARM))
@@ -116,13 +118,13 @@ final class ServingDetectors {
         }
         if (!handshakes.isEmpty()) {
             return Optional.of(
-                    Problem.of(ProblemKind.MEMBER_TLS_FAILED, Repair.each(Action.REMOVE_OBSTACLE, handshakes)));
+                    Problem.of(ClusterCondition.MEMBER_TLS_FAILED, Repair.each(Action.REMOVE_OBSTACLE, handshakes)));
         }
         String proof = state.votes().present()
                 ? "the responding members are receiving messages from the others"
                 : "a read that requires a quorum succeeded";
         return Optional.of(Problem.of(
-                ProblemKind.MEMBER_HIDDEN,
+                ClusterCondition.PARTLY_HIDDEN,
                 List.of(Cause.fact(Cause.Kind.HIDDEN_MEMBERS, proof)),
                 Repair.of(Action.NAME_ENDPOINTS, unseen)));
     }
@@ -136,8 +138,9 @@ final class ServingDetectors {
     static Optional<Problem> degraded(ClusterEvidence evidence, ClusterState state) {
         List<MemberEvidence> broken = broken(evidence);
         if (broken.stream()
-                .allMatch(member ->
-                        evidence.conditionOf(member) == MemberCondition.NO_LEADER && !member.misconfigured())) {
+                .allMatch(member -> evidence.conditionOf(member) == MemberCondition.NO_LEADER
+                        && !member.misconfigured()
+                        && !new RosterRow(evidence, member).isMisplaced())) {
             return Optional.empty();
         }
         List<Cause> removed = evidence.members(MemberCondition.NOT_LISTED::equals).stream()
@@ -149,7 +152,7 @@ final class ServingDetectors {
                 .toList();
         boolean damaged = !evidence.names(MemberCondition.DAMAGED).isEmpty();
         return Optional.of(Problem.of(
-                damaged ? ProblemKind.MEMBER_DAMAGED : ProblemKind.MEMBER_DOWN,
+                damaged ? ClusterCondition.DAMAGED_MEMBER : ClusterCondition.DEGRADED,
                 removed,
                 repairs -> RepairOptions.of(repairs.members().steps(broken))
                         .or(repairs.members().shrink(broken))));
@@ -181,11 +184,50 @@ final class ServingDetectors {
                 Cause.fact(Cause.Kind.CUT_OFF, "messages from the leader do not reach " + String.join(", ", names));
         String majority = String.join(", ", evidence.names(MemberCondition.SERVES));
         return Optional.of(Problem.of(
-                ProblemKind.CUT_OFF,
+                ClusterCondition.NETWORK_SPLIT,
                 List.of(cause),
                 repairs -> RepairOptions.of(repairs.step(
                                 Action.REPAIR_NETWORK, names, urls, majority, " (a wrong MTU has the same effect)"))
                         .or(repairs.members().readLog(minority.getFirst()))));
+    }
+
+    /** Members that take part, although peers or clients cannot reach them where they should. */
+    static Optional<Problem> misplaced(ClusterEvidence evidence, ClusterState state) {
+        List<RosterRow> rows = RosterRow.all(evidence)
+                .filter(row -> row.isMisplaced() && broken(evidence).isEmpty())
+                .toList();
+        boolean serving = rows.stream().allMatch(row -> evidence.conditionOf(row.member()) == MemberCondition.SERVES);
+        boolean ofPeers = rows.stream().allMatch(RosterRow::concernsPeers);
+        return Problem.ifAny(
+                serving && ofPeers ? ClusterCondition.PEER_UNREACHABLE : ClusterCondition.CLIENT_PORT_CLOSED,
+                rows.stream().flatMap(row -> row.causes().stream()).toList(),
+                Repair.of(repairs -> repairs.members()
+                        .correct(rows.stream().map(RosterRow::member).toList())));
+    }
+
+    /** A member that refuses the read which a majority grants to the same login has lost some of its state in memory. */
+    static Optional<Problem> refusing(ClusterEvidence evidence, ClusterState state) {
+        List<PathTrial> reads = evidence.client().load().paths().stream()
+                .filter(path -> path.path() == Observation.Subject.READ && !path.slow())
+                .toList();
+        long passed = reads.stream()
+                .filter(path -> path.answer() == Observation.Answer.YES)
+                .count();
+        List<Cause> causes = reads.stream()
+                .filter(path -> path.answer() == Observation.Answer.UNKNOWN
+                        && passed >= state.votes().needed())
+                .filter(path -> evidence.allServe())
+                .map(path -> Cause.fact(
+                        Cause.Kind.FAILED_REQUESTS,
+                        path.member(),
+                        "it refuses a read that the other members answer: " + path.problem()))
+                .toList();
+        return Problem.ifAny(
+                ClusterCondition.DEGRADED,
+                causes,
+                Repair.of(repairs -> causes.stream()
+                        .map(cause -> repairs.step(Action.RESTART_MEMBER, List.of(cause.member())))
+                        .toList()));
     }
 
     static Optional<Problem> mixedVersions(ClusterEvidence evidence, ClusterState state) {
@@ -198,7 +240,7 @@ final class ServingDetectors {
                         member.status().flatMap(status -> status.storage().downgrade()).stream())
                 .anyMatch(EndpointStatus.DowngradeInfo::enabled);
         return Optional.of(Problem.of(
-                ProblemKind.MIXED_VERSIONS,
+                ClusterCondition.MIXED_VERSIONS,
                 running.entrySet().stream()
                         .map(each -> Cause.fact(
                                 Cause.Kind.VERSION,
@@ -230,7 +272,7 @@ final class ServingDetectors {
                             .formatted(
                                     leader, Math.round(slow * 1000), fast.getKey(), Math.round(fast.getValue() * 1000));
                     return Problem.of(
-                            ProblemKind.SLOW_LEADER,
+                            ClusterCondition.SLOW_DISK,
                             List.of(new Cause(Cause.Kind.SLOW_DISK, leader, true, text)),
                             Repair.of(Action.MOVE_LEADER, List.of(fast.getKey()), leader));
                 });
@@ -254,7 +296,6 @@ final class ServingDetectors {
                             .formatted(member, milliseconds)));
         }
         return Optional.of(Problem.of(
-                ProblemKind.AVAILABLE,
                 causes,
                 Repair.of(repairs ->
                         deletion

@@ -20,6 +20,7 @@ import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class SplitDetectors {
             }
         }
         return Optional.of(Problem.of(
-                ProblemKind.RESTORED_SEPARATELY,
+                ClusterCondition.SPLIT,
                 causes,
                 repairs -> RepairOptions.of(keepOriginalData(repairs, restored))
                         .or(repairs.rebuild().restoreOther("restores the snapshot FILE on all nodes"))));
@@ -98,7 +99,7 @@ final class SplitDetectors {
                 joined.stream().filter(member -> member.management().alone()).toList();
         List<MemberEvidence> others =
                 joined.stream().filter(member -> !member.management().alone()).toList();
-        if (alone.isEmpty() || joined.size() < 2) {
+        if (alone.isEmpty() || joined.size() < 2 || areFailedJoins(others)) {
             return Optional.empty();
         }
         List<Cause> causes = alone.stream()
@@ -127,7 +128,13 @@ final class SplitDetectors {
         boolean onlyFault = alone.stream().allMatch(member -> evidence.conditionOf(member) == MemberCondition.STOPPED)
                 && others.stream().allMatch(member -> evidence.conditionOf(member) == MemberCondition.SERVES);
         Repair rebuild = Repair.of(repairs -> repairs.members().rebuildEach(MemberEvidence.names(alone)));
-        return onlyFault ? Optional.of(Problem.of(ProblemKind.STARTED_ALONE, causes, rebuild)) : Optional.empty();
+        return onlyFault ? Optional.of(Problem.of(ClusterCondition.DEGRADED, causes, rebuild)) : Optional.empty();
+    }
+
+    private static boolean areFailedJoins(List<MemberEvidence> members) {
+        List<DataDirectory> data =
+                members.stream().flatMap(member -> member.data().stream()).toList();
+        return !data.isEmpty() && data.stream().allMatch(DataDirectory::hasNeverServed);
     }
 
     private static boolean runs(MemberEvidence member) {
@@ -144,15 +151,15 @@ final class SplitDetectors {
         if (best.isEmpty() && serving.isPresent() && evidence.quorum()) {
             Repair rebuild = repairs -> RepairOptions.of(
                     repairs.rebuild().continueFrom(serving.get().name()));
-            return Problem.of(ProblemKind.STARTED_ALONE, causes, rebuild).named(ClusterCondition.SPLIT);
+            return Problem.of(ClusterCondition.DEGRADED, causes, rebuild).named(ClusterCondition.SPLIT);
         }
         if (best.isEmpty()) {
             Repair restore = repairs ->
                     repairs.rebuild().startHosts().or(repairs.rebuild().restoreOr(repairs.step(Action.LIST_SNAPSHOTS)));
-            return Problem.of(ProblemKind.STARTED_ALONE, causes, restore).named(ClusterCondition.DATA_LOST);
+            return Problem.of(ClusterCondition.DEGRADED, causes, restore).named(ClusterCondition.DATA_LOST);
         }
         return Problem.of(
-                        ProblemKind.STARTED_ALONE,
+                        ClusterCondition.DEGRADED,
                         causes,
                         repairs -> repairs.rebuild().keep(best.get()))
                 .named(ClusterCondition.QUORUM_LOST);
@@ -182,7 +189,7 @@ final class SplitDetectors {
         List<String> outsiders =
                 unfenced.stream().filter(record.outsiders()::contains).toList();
         return Optional.of(Problem.of(
-                ProblemKind.OLD_CLUSTER,
+                ClusterCondition.SPLIT,
                 causes,
                 repairs -> RepairOptions.of(repairs.step(Action.FENCE, unfenced))
                         .followedBy(
@@ -201,7 +208,7 @@ final class SplitDetectors {
                         sides.stream().map(Side::text), others.stream().map(side -> saveFirst(evidence, side)))
                 .map(SplitDetectors::separate)
                 .toList();
-        return Optional.of(Problem.of(ProblemKind.SEPARATE_CLUSTERS, causes, repairs -> keepOneSide(repairs, sides)));
+        return Optional.of(Problem.of(ClusterCondition.SPLIT, causes, repairs -> keepOneSide(repairs, sides)));
     }
 
     /** The side that is usually kept may have started empty. If that is known, the data of the other side comes first. */
@@ -278,7 +285,7 @@ final class SplitDetectors {
                                 member -> member.data().orElseThrow().revision()))
                 .name();
         return Optional.of(Problem.of(
-                ProblemKind.RESTORED_WITH_OTHER_IDS,
+                ClusterCondition.QUORUM_LOST,
                 List.of(
                         separate(
                                 "the members have restored data with different cluster IDs; each restore needs the same --initial-cluster and --initial-cluster-token")),
@@ -291,7 +298,7 @@ final class SplitDetectors {
                 || evidence.state().flatMap(ClusterState::split).isPresent();
         return Problem.when(
                 split,
-                ProblemKind.FOREIGN_ENDPOINTS,
+                ClusterCondition.SPLIT,
                 repairs -> RepairOptions.of(
                         evidence.records().retired() ? repairs.members().checkHosts() : repairs.step(Action.DIAGNOSE)));
     }

@@ -1,11 +1,8 @@
 package dev.quorate.diagnosis.detect;
 
-import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.KnownLogLine;
-import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
-import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.start.StartRequirements;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
@@ -15,46 +12,25 @@ import dev.quorate.diagnosis.evidence.UnformedCluster;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
-import dev.quorate.kernel.finding.Finding;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Detectors for what {@link StartRequirements} has found, and for what the next start of a member would do. */
 final class StartDetectors {
 
-    /** The process runs, but does not answer this machine. */
-    private static final Set<MemberCondition> SILENT = Set.of(MemberCondition.RUNS, MemberCondition.UNSEEN);
-
     private StartDetectors() {}
-
-    /** Too few members can start for a quorum, although enough of them have their data. */
-    static Optional<Problem> cannotStart(ClusterEvidence evidence) {
-        Quorum best = evidence.votesAtBest();
-        long blocked = evidence.members(MemberCondition::canVote).stream()
-                .filter(member -> member.votes()
-                        && (member.rejectsSetting()
-                                || member.keepsFailing()
-                                || obstacles(evidence, member).stream()
-                                        .anyMatch(fact -> !fact.is(HostFact.Kind.OTHER_DIRECTORY))))
-                .count();
-        return Problem.when(
-                best.present() && best.healthy() - blocked < best.needed(),
-                ProblemKind.CANNOT_START,
-                repairs -> RepairOptions.of(repairs.members().startMajority()));
-    }
 
     /** Every other repair of such a member fails until these are done. */
     static Optional<Problem> obstacles(ClusterEvidence evidence) {
         boolean any = !rejecting(evidence).isEmpty()
                 || evidence.members().stream()
-                        .anyMatch(member -> !obstacles(evidence, member).isEmpty());
-        return Problem.when(any, ProblemKind.HOST_PREVENTS_START, Repair.of(StartDetectors::removeObstacles));
+                        .anyMatch(member -> !StartObstacles.of(evidence, member).isEmpty());
+        return Problem.when(any, Repair.of(StartDetectors::removeObstacles));
     }
 
     private static List<String> rejecting(ClusterEvidence evidence) {
@@ -87,7 +63,7 @@ final class StartDetectors {
         Map<String, List<String>> byCommand = new LinkedHashMap<>();
         Map<String, String> byHand = new LinkedHashMap<>();
         for (MemberEvidence member : evidence.members()) {
-            List<HostFact> found = obstacles(evidence, member);
+            List<HostFact> found = StartObstacles.of(evidence, member);
             String manual = found.stream()
                     .filter(each -> each.command().isEmpty())
                     .map(HostFact::remedy)
@@ -118,63 +94,16 @@ final class StartDetectors {
         return steps;
     }
 
-    /**
-     * Those that no other advice removes. A rebuild creates the user and writes new files with the right owner and permissions, and other rules
-     * have the advice for certificates that are known to be expired or rejected.
-     */
-    private static List<HostFact> obstacles(ClusterEvidence evidence, MemberEvidence member) {
-        // The paths in settings that etcd has never accepted are not worth creating.
-        boolean neverAccepted = member.failedOnSetting() && new UnformedCluster(evidence).isIncomplete();
-        if (member.management().foreign() || !evidence.created() || neverAccepted) {
-            return List.of();
-        }
-        boolean renewed = !evidence.allExpired().isEmpty()
-                || member.findings().stream()
-                        .anyMatch(found -> !found.certificates().rejected().isEmpty());
-        boolean rebuilt = evidence.conditionOf(member).needsData();
-        return Stream.concat(member.obstacles().stream(), tooOldToJoin(evidence, member).stream())
-                .filter(obstacle -> switch (obstacle.kind()) {
-                    case MISSING_DISK, STORAGE -> !member.diskFull();
-                    case CERTIFICATE -> !renewed;
-                    case OWN_CERTIFICATE, COPIED_DATA, RESET -> false;
-                    case SERVER_CERTIFICATE ->
-                        !renewed
-                                && new MemberAddresses(evidence)
-                                        .ofAnother(member.name())
-                                        .isEmpty()
-                                && SILENT.contains(evidence.conditionOf(member));
-                    case OWNER, STORED_URL -> !rebuilt;
-                    case PERMISSION -> !rebuilt || obstacle.command().isEmpty();
-                    case USER -> !rebuilt || evidence.subject().unknown().isPresent();
-                    case ADDRESS -> member.data().isPresent() || !new UnformedCluster(evidence).isIncomplete();
-                    case LOCK, PORT -> evidence.site().recovery().isEmpty();
-                    default -> true;
-                })
-                .toList();
-    }
-
-    /** With a cluster file, the dry run of its repair finds this. */
-    private static Optional<HostFact> tooOldToJoin(ClusterEvidence evidence, MemberEvidence member) {
-        Optional<EtcdVersion> own = member.program();
-        if (evidence.subject().unknown().isEmpty() || member.data().isPresent() || own.isEmpty()) {
-            return Optional.empty();
-        }
-        return evidence.state()
-                .flatMap(state -> state.versions().keySet().stream().findFirst())
-                .filter(oldest -> oldest.minor() > own.get().minor())
-                .map(oldest -> HostFact.of("too-old-to-join", oldest));
-    }
-
     /** A recovery in place sets the flag itself, for one start. */
-    static Optional<Problem> forceFlag(ClusterEvidence evidence, List<Finding> findings) {
+    static Optional<Problem> forceFlag(ClusterEvidence evidence) {
         if (evidence.site().recovery().isPresent()) {
             return Optional.empty();
         }
-        List<Cause> causes = findings.stream()
+        List<Cause> causes = CheckTable.findings("force-new-cluster-flag", evidence).stream()
                 .map(found -> Cause.of(Cause.Kind.FORCE_FLAG, found, found.message()))
                 .toList();
         Map<String, String> places = new LinkedHashMap<>();
         evidence.forcedBy().forEach((member, files) -> places.put(member, String.join(" and ", files)));
-        return Problem.ifAny(ProblemKind.FORCE_FLAG, causes, Repair.each(Action.REMOVE_FORCE_FLAG, places));
+        return Problem.ifAny(ClusterCondition.FORCE_FLAG, causes, Repair.each(Action.REMOVE_FORCE_FLAG, places));
     }
 }

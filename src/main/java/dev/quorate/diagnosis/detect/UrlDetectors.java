@@ -6,16 +6,15 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.log.RecentErrors;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
-import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.PeerLink;
+import dev.quorate.diagnosis.evidence.RosterRow;
 import dev.quorate.diagnosis.evidence.UnformedCluster;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.settings.ObservedSettings;
-import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.session.health.ClusterState;
@@ -33,6 +32,9 @@ final class UrlDetectors {
     private static final String ADVERTISE =
             "put an address that clients can reach in advertise-client-urls, and restart etcd";
 
+    static final String LISTEN_FOR_OTHERS =
+            "add the host's address to listen-client-urls and advertise-client-urls, and restart etcd";
+
     private UrlDetectors() {}
 
     /** Such a member may serve through the connections that it opens itself. Addresses can be forwarded, so a connection must fail too. */
@@ -47,16 +49,7 @@ final class UrlDetectors {
                         .of(link.to())
                         .flatMap(found -> found.notListeningAt(Setting.LISTEN_PEER_URLS, link.url()))
                         .ifPresent(listening -> {
-                            causes.add(Cause.fact(
-                                    Cause.Kind.PEER_UNREACHABLE,
-                                    link.to(),
-                                    "its peer URL %s %s, and its listen-peer-urls is %s"
-                                            .formatted(
-                                                    link.url(),
-                                                    link.failed()
-                                                            ? "does not accept connections"
-                                                            : "has its client port",
-                                                    listening.text())));
+                            causes.add(notAtPeerUrl(link, listening));
                             remedies.put(link.to(), peerUrlRemedy(evidence, link.to()));
                         });
             }
@@ -68,13 +61,30 @@ final class UrlDetectors {
                         remedies.put(member.name(), peerUrlRemedy(evidence, member.name()));
                     });
         }
-        return Problem.ifAny(ProblemKind.PEER_URL_WRONG, causes, Repair.each(Action.CHANGE_SETTING, remedies));
+        List<String> corrected = RosterRow.misplaced(evidence);
+        causes.removeIf(cause -> corrected.contains(cause.member()));
+        remedies.keySet().removeAll(corrected);
+        boolean explained = evidence.tooFewRun()
+                || evidence.members().stream()
+                        .anyMatch(member -> !StartObstacles.of(evidence, member).isEmpty());
+        return explained
+                ? Optional.empty()
+                : Problem.ifAny(
+                        ClusterCondition.PEER_UNREACHABLE, causes, Repair.each(Action.CHANGE_SETTING, remedies));
+    }
+
+    private static Cause notAtPeerUrl(PeerLink link, SettingEntry listening) {
+        String fault = link.failed() ? "does not accept connections" : "has its client port";
+        return Cause.fact(
+                Cause.Kind.PEER_UNREACHABLE,
+                link.to(),
+                "its peer URL %s %s, and its listen-peer-urls is %s".formatted(link.url(), fault, listening.text()));
     }
 
     /** That works if all members have certificates, so it is a fault only if a log agrees. */
     static Optional<Problem> mixedPeerSchemes(ClusterEvidence evidence, ClusterState state) {
-        List<String> plain = withScheme(state, Member::peerUrls, "http:");
-        List<String> secure = withScheme(state, Member::peerUrls, "https:");
+        List<String> plain = withScheme(evidence, Member::peerUrls, "http:");
+        List<String> secure = withScheme(evidence, Member::peerUrls, "https:");
         if (!evidence.examined() || plain.isEmpty() || secure.isEmpty()) {
             return Optional.empty();
         }
@@ -86,9 +96,8 @@ final class UrlDetectors {
                 && evidence.log(member).filter(RecentErrors::rejectsAuthority).isPresent());
         return Optional.of(
                 distrusting.isEmpty()
-                        ? Problem.of(ProblemKind.PEER_SCHEMES_DIFFER, causes, Repair.NONE)
+                        ? Problem.of(causes, Repair.NONE)
                         : Problem.of(
-                                        ProblemKind.PEER_SCHEMES_DIFFER,
                                         causes,
                                         Repair.of(
                                                 Action.CHANGE_SETTING,
@@ -97,21 +106,9 @@ final class UrlDetectors {
                                 .named(ClusterCondition.PEER_UNREACHABLE));
     }
 
-    static Optional<Problem> mixedClientSchemes(ClusterEvidence evidence, ClusterState state) {
-        List<String> plain = withScheme(state, Member::clientUrls, "http:");
-        List<String> secure = withScheme(state, Member::clientUrls, "https:");
-        if (!evidence.examined() || plain.isEmpty() || secure.isEmpty()) {
-            return Optional.empty();
-        }
-        String text =
-                "the client URL has https on %s, but http on %s, so a client may reach only some members; use one scheme in the client URLs of all"
-                        .formatted(String.join(", ", secure), String.join(", ", plain));
-        return Optional.of(
-                Problem.of(ProblemKind.WARNINGS, List.of(Cause.fact(Cause.Kind.WARNING, text)), Repair.NONE));
-    }
-
-    private static List<String> withScheme(ClusterState state, Function<Member, List<String>> urls, String scheme) {
-        return state.members().stream()
+    static List<String> withScheme(ClusterEvidence evidence, Function<Member, List<String>> urls, String scheme) {
+        return evidence.state().filter(ClusterState::quorum).stream()
+                .flatMap(state -> state.members().stream())
                 .filter(member -> String.join(",", urls.apply(member.member())).matches(scheme + "[^,]*"))
                 .map(MemberState::name)
                 .toList();
@@ -158,75 +155,49 @@ final class UrlDetectors {
                 .isPresent();
     }
 
-    /** etcd finds a joining member in the list by its peer URL. Its error shows that it has tried this entry. */
-    static Optional<Problem> addedWithOtherUrl(ClusterEvidence evidence, ClusterState state) {
-        List<MemberState> unstarted = state.members().stream()
-                .filter(each -> !each.member().started())
-                .toList();
-        if (unstarted.size() != 1
-                || !evidence.names(MemberCondition.SILENT)
-                        .contains(unstarted.getFirst().name())) {
-            return Optional.empty();
-        }
-        MemberState entry = unstarted.getFirst();
-        String listed = String.join(",", entry.member().peerUrls());
-        return evidence.members(MemberCondition.EMPTY::equals).stream()
-                .filter(member -> !member.listed()
-                        && member.findings()
-                                .filter(found -> found.reason().contains(listed))
-                                .isPresent())
-                .findFirst()
-                .flatMap(member -> evidence.settings()
-                        .effective(member.name(), Setting.INITIAL_ADVERTISE_PEER_URLS)
-                        .filter(own ->
-                                !member.misconfigured() && own.value().startsWith("http") && !own.sameValue(listed))
-                        .map(own -> Problem.of(
-                                ProblemKind.ADDED_WITH_OTHER_URL,
-                                List.of(Cause.guess(
-                                        Cause.Kind.UNSTARTED,
-                                        member.name(),
-                                        "it was added as %s, with the peer URL %s instead of %s"
-                                                .formatted(entry.name(), listed, own.value()))),
-                                Repair.of(
-                                        Action.UPDATE_PEER_URL,
-                                        List.of(entry.name()),
-                                        Quoting.of(own.value()),
-                                        member.name()))));
+    /** Only clients that use the member list notice, and there may be none, so a member that answers needs no step. */
+    static Optional<Problem> clientUrls(ClusterEvidence evidence) {
+        List<Cause> causes = wrongClientUrls(evidence);
+        return silences(evidence, causes)
+                ? Problem.ifAny(
+                        causes,
+                        Repair.of(
+                                Action.CHANGE_SETTING,
+                                causes.stream().map(Cause::member).toList(),
+                                ADVERTISE))
+                : Optional.empty();
     }
 
-    /** Only clients that use the member list notice, and there may be none, so a member that answers needs no step. */
-    static Optional<Problem> clientUrls(ClusterEvidence evidence, ClusterState state) {
-        if (!evidence.examined()) {
-            return Optional.empty();
-        }
-        List<Cause> causes = state.members().stream()
+    static List<Cause> misleadingClientUrls(ClusterEvidence evidence) {
+        List<Cause> causes = wrongClientUrls(evidence);
+        return causes.stream()
+                .filter(_ -> !silences(evidence, causes))
+                .map(cause -> new Cause(
+                        cause.kind(), cause.member(), true, cause.text() + "; if a client fails, " + ADVERTISE))
+                .toList();
+    }
+
+    private static List<Cause> wrongClientUrls(ClusterEvidence evidence) {
+        List<String> corrected = RosterRow.misplaced(evidence);
+        return evidence.state().filter(state -> state.quorum() && evidence.examined()).stream()
+                .flatMap(state -> state.members().stream())
+                .filter(member -> !corrected.contains(member.name()))
+                .filter(member -> !MemberEvidence.names(evidence.members(MemberCondition::needsData))
+                        .contains(member.name()))
                 .flatMap(member -> member
                         .onlyLocalClientUrls()
                         .or(() -> notListening(evidence, member))
-                        .or(() -> new MemberAddresses(evidence).ofAnother(member.name()))
+                        .or(() -> evidence.settings().advertisesAnother(member.name()))
                         .map(text -> Cause.fact(Cause.Kind.WILDCARD_URL, member.name(), text))
                         .stream())
                 .toList();
-        boolean silences = causes.stream()
+    }
+
+    private static boolean silences(ClusterEvidence evidence, List<Cause> causes) {
+        return causes.stream()
                 .map(Cause::member)
                 .anyMatch(name -> evidence.site().peers().closedClientUrls().containsKey(name)
-                        || new MemberAddresses(evidence).ofAnother(name).isPresent());
-        if (silences) {
-            return Optional.of(Problem.of(
-                    ProblemKind.CLIENT_URL_WRONG,
-                    causes,
-                    Repair.of(
-                            Action.CHANGE_SETTING,
-                            causes.stream().map(Cause::member).toList(),
-                            ADVERTISE)));
-        }
-        return Problem.ifAny(
-                ProblemKind.CLIENT_URL_MISLEADS,
-                causes.stream()
-                        .map(cause -> new Cause(
-                                cause.kind(), cause.member(), true, cause.text() + "; if a client fails, " + ADVERTISE))
-                        .toList(),
-                Repair.NONE);
+                        || evidence.settings().advertisesAnother(name).isPresent());
     }
 
     /** A URL at which the member has answered is forwarded. */
@@ -247,55 +218,19 @@ final class UrlDetectors {
                 .map(listening -> advertises(url, listening));
     }
 
-    /** A package that starts etcd when it is installed has this result, and so has a restore without flags. */
-    static Optional<Problem> createdWithDefaults(ClusterEvidence evidence) {
-        List<Cause> causes = evidence.client()
-                .identities()
-                .filter(EndpointEvidence.Identity::hasDefaultMembership)
-                .map(EndpointEvidence.Identity::member)
-                .filter(name -> evidence.members().size() > 1
-                        || evidence.settings()
-                                .effective(name, Setting.INITIAL_CLUSTER)
-                                .filter(entry -> entry.value().contains(","))
-                                .isPresent())
-                .map(
-                        name -> Cause.fact(
-                                Cause.Kind.SETTING,
-                                name,
-                                "its data was created or restored with etcd's defaults, as a cluster of one at http://localhost:2380; etcd ignores initial-cluster once it has data"))
-                .toList();
-        return Problem.ifAny(ProblemKind.CREATED_WITH_DEFAULTS, causes, Repair.NONE);
-    }
-
-    /** That may be intended, but a client on another machine learns only that its connection is refused. */
-    static Optional<Problem> localClientsOnly(ClusterEvidence evidence) {
-        List<Cause> causes = evidence.settings().members().stream()
-                .filter(found -> evidence.hosts()
-                        && evidence.subject().unknown().isPresent()
-                        && found.listensOnlyLocally(Setting.LISTEN_CLIENT_URLS.flag()))
-                .map(found -> Cause.fact(
-                        Cause.Kind.WARNING,
-                        found.member(),
-                        "it accepts only clients on its own host; if others need it, "
-                                + MemberAddresses.LISTEN_FOR_OTHERS))
-                .toList();
-        return Problem.ifAny(ProblemKind.LOCAL_CLIENTS_ONLY, causes, Repair.NONE);
-    }
-
     /** If etcd does not listen at a URL that fails, more time cannot help, and the certificate may be that of a proxy. */
     static Optional<Problem> frontedByProxy(ClusterEvidence evidence) {
         boolean handshake = evidence.client().failedHandshake().isPresent();
         List<Cause> causes = evidence.members(MemberCondition.RUNS::equals).stream()
                 .filter(member -> !member.misconfigured()
-                        && new MemberAddresses(evidence).wanted(member).isPresent())
-                .filter(member -> handshake || evidence.members().size() == 1)
+                        && new RosterRow(evidence, member).wanted().isPresent())
+                .filter(member -> (handshake || evidence.members().size() == 1) && !evidence.tooFewRun())
                 .flatMap(member -> evidence.settings().of(member.name()).flatMap(UrlDetectors::otherPort).stream())
                 .toList();
         String repair = handshake
                 ? "if a proxy ends TLS at that URL, correct its certificate and restart it; otherwise check etcd's certificate and --cacert"
                 : "if a proxy should serve that URL, start it; otherwise " + ADVERTISE;
         return Problem.ifAny(
-                ProblemKind.PROXY_FAILS,
                 causes,
                 Repair.of(
                         Action.CHANGE_SETTING,

@@ -64,4 +64,15 @@ public record AddedMembers(ClusterEvidence evidence) {
                         .orElseGet(() -> ConnectionFlags.flag(
                                 "ssh-user", cluster.flatMap(spec -> spec.ssh().user())));
     }
+
+    /** Whether its host was inspected as that of a member, so that a rung can give it the right settings and data. */
+    public boolean hasRow(Member added) {
+        return Stream.concat(
+                        inFile(added).stream(),
+                        RosterRow.all(evidence)
+                                .filter(row -> row.isMeantBy(added))
+                                .map(RosterRow::member))
+                .anyMatch(member -> member.findings().isPresent()
+                        && evidence.conditionOf(member).needsData());
+    }
 }

@@ -339,6 +339,26 @@ public record ClusterEvidence(
         return state().filter(ClusterState::quorum).isPresent();
     }
 
+    /**
+     * Hanging writes are a lost quorum if the files of too many members are damaged. If etcd refuses to report any status to this
+     * user, nothing is known about the quorum.
+     */
+    public boolean lacksQuorum() {
+        if (quorum()) {
+            return hosts()
+                    && state().orElseThrow().writesHang()
+                    && !votesAtBest().present();
+        }
+        return loginRefusal().isEmpty()
+                || state().filter(state -> state.refusal().isEmpty()).isPresent();
+    }
+
+    /** Whether every member passes the proof. */
+    public boolean allServe() {
+        return quorum()
+                && members(condition -> condition != MemberCondition.SERVES).isEmpty();
+    }
+
     /** Whether the hosts show that too few members run for a quorum. */
     public boolean tooFewRun() {
         int running = members(condition -> condition.canVote() && condition != MemberCondition.STOPPED)

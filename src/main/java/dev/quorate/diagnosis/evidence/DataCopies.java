@@ -51,10 +51,12 @@ record DataCopies(List<MemberEvidence> members, ClusterHistory history) {
 
     /** The ID that most data directories have, of those that are not retired. */
     Optional<Long> clusterId() {
+        boolean served = copies().stream()
+                .anyMatch(copy -> copy.data().startable() && !copy.data().hasNeverServed());
         Map<Long, Long> counts = members.stream()
                 .filter(member -> !isRetired(member))
                 .flatMap(member -> member.data().stream())
-                .filter(DataDirectory::startable)
+                .filter(data -> data.startable() && !(served && data.hasNeverServed()))
                 .collect(Collectors.groupingBy(DataDirectory::clusterId, Collectors.counting()));
         long max = counts.values().stream().mapToLong(Long::longValue).max().orElse(0);
         List<Long> ids = counts.keySet().stream()

@@ -43,4 +43,8 @@ public record KubeadmNodes(ClusterEvidence evidence) {
                 .filter(urls::contains)
                 .isPresent();
     }
+
+    public boolean isReinstalled(MemberEvidence member) {
+        return joinsNow(member) || joinsLater(member);
+    }
 }

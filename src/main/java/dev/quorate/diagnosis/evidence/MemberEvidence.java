@@ -293,4 +293,9 @@ public record MemberEvidence(
         return data().filter(data -> data.integrity() instanceof Integrity.Damaged && data.lastIndex() > 0)
                 .isPresent();
     }
+
+    /** Whether it has a process, or will get one by itself. */
+    public boolean runsOrRestarts() {
+        return hasProcess() || lastExit().filter(ProcessExit::retrying).isPresent();
+    }
 }

@@ -139,4 +139,8 @@ public record MemberFindings(
         }
         return state instanceof StepState.Done ? Optional.empty() : Optional.of(file);
     }
+
+    public MemberFindings differingIn(String file) {
+        return new MemberFindings(data, reason, List.of(file), certificates, installation, lastBackup, management);
+    }
 }

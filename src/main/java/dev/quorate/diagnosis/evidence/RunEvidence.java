@@ -5,7 +5,9 @@ import dev.quorate.cluster.advice.AdviceTarget;
 import dev.quorate.cluster.log.RecentErrors;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MachineAdvice;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RunReports;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;
@@ -67,5 +69,10 @@ public record RunEvidence(RunReports reports, Optional<ClusterSpec> cluster, Map
 
     boolean hangs(MemberEvidence member) {
         return of(member).stream().anyMatch(problem -> problem.kind() == HostFact.Kind.HUNG);
+    }
+
+    /** Whether the owner of the members leaves {@code task} to Quorate. */
+    public boolean allows(OwnerTask task) {
+        return cluster.stream().allMatch(spec -> MemberOwner.of(spec).allows(task));
     }
 }

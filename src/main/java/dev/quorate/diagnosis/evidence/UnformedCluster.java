@@ -18,11 +18,8 @@ public record UnformedCluster(ClusterEvidence evidence) {
                                 .isPresent());
     }
 
-    /** The entries that etcd writes at its first start have term 1. */
     private static boolean neverServed(MemberFindings found) {
-        return found.lastBackup().isEmpty()
-                && found.data().stream()
-                        .allMatch(data -> data.startable() && data.lastTerm() <= 1 && data.revision() <= 1);
+        return found.lastBackup().isEmpty() && found.data().stream().allMatch(DataDirectory::hasNeverServed);
     }
 
     /** False if all members have begun as one cluster, so that only something else, such as the network, can be in the way. */
@@ -30,17 +27,19 @@ public record UnformedCluster(ClusterEvidence evidence) {
         return hasNoTrace()
                 && (!blank().isEmpty()
                         || clusters() > 1
+                        || RosterRow.all(evidence)
+                                .anyMatch(row -> row.wrongEntry().isPresent())
                         || !evidence.names(MemberCondition.EMPTY).isEmpty());
     }
 
     /** The members whose log has no entry at all. */
-    public List<String> blank() {
+    private List<String> blank() {
         return evidence.names(
                 member -> member.data().filter(data -> data.lastIndex() == 0).isPresent());
     }
 
     /** The number of cluster IDs in the data of the members. */
-    public long clusters() {
+    private long clusters() {
         return evidence.members().stream()
                 .flatMap(member -> member.data().stream())
                 .map(DataDirectory::clusterId)

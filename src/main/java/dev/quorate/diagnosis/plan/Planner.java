@@ -5,26 +5,34 @@ import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.diagnosis.detect.Problem;
 import dev.quorate.diagnosis.detect.Problems;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
-import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
-import dev.quorate.diagnosis.result.ClusterCondition;
+import java.util.List;
 
-/** Combines the repairs of the problems that are due into one list of options. */
+/** Makes one list of options: the obstacles, the repair of the first fault, and what can wait. */
 public record Planner(Problems problems, Repairs repairs) {
 
     public static Planner of(Problems problems, ClusterEvidence evidence) {
-        Repair ofQuorum = problems.reported().stream()
-                .filter(problem -> problem.role().explainsQuorum())
-                .map(Problem::repair)
-                .findFirst()
-                .orElse(Repair.NONE);
-        return new Planner(problems, new Repairs(evidence, ofQuorum));
+        return new Planner(problems, new Repairs(evidence, List.of()));
     }
 
     public RepairOptions options() {
-        RepairOptions options = RepairOptions.NONE;
-        for (Problem problem : problems.due()) {
-            options = repairs.ordered(add(problem, options));
+        RepairOptions options = new Repairs(
+                        repairs.evidence(),
+                        problems.faults().stream().map(Problem::repair).toList())
+                .next()
+                .mapSteps(this::withV2Keys);
+        for (Problem problem : problems.afterwards()) {
+            options = repairs.ordered(
+                    options.followedBy(problem.repair().plan(repairs).steps()));
+        }
+        for (Problem problem : problems.obstacles().reversed()) {
+            options = repairs.ordered(
+                    options.precededBy(problem.repair().plan(repairs).steps()));
+        }
+        for (Problem problem : problems.offers()) {
+            if (options.next().isEmpty() && repairs.evidence().examined()) {
+                options = repairs.ordered(options.orElse(problem.repair().plan(repairs)));
+            }
         }
         options = withPrerequisites(options);
         return repairs.ordered(options.or(new ManualProcedures(repairs, problems.condition()).besides(options)));
@@ -42,21 +50,5 @@ public record Planner(Problems problems, Repairs repairs) {
         return step.action().replacesAllData()
                 ? step.losing(step.loss().with(repairs.evidence().site().v2()))
                 : step;
-    }
-
-    private RepairOptions add(Problem problem, RepairOptions others) {
-        RepairOptions own = problem.repair().plan(repairs).mapSteps(this::withV2Keys);
-        return switch (problem.role().timing()) {
-            case FAULT, ONLY, FIRST -> own.orElse(others);
-            case BEFORE -> others.precededBy(own.steps());
-            case AFTER -> others.followedBy(own.steps());
-            case ALTERNATIVE -> others.orElse(own);
-            case IF_IDLE ->
-                others.next().isEmpty()
-                                && problems.condition() == ClusterCondition.HEALTHY
-                                && repairs.evidence().examined()
-                        ? others.orElse(own)
-                        : others;
-        };
     }
 }

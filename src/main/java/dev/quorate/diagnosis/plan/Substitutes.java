@@ -8,7 +8,6 @@ import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.log.LogReason;
 import dev.quorate.cluster.log.RecentErrors;
 import dev.quorate.cluster.node.HostFact;
-import dev.quorate.diagnosis.detect.ProblemRole;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -32,8 +31,7 @@ public record Substitutes(Planner planner) {
     /** For repairs that depend on hosts which were not checked. */
     public RepairOptions diagnosis() {
         return RepairOptions.of(repairs().step(Action.DIAGNOSE))
-                .followedBy(planner.problems().due().stream()
-                        .filter(problem -> problem.role() == ProblemRole.FOLLOW_UP)
+                .followedBy(planner.problems().afterwards().stream()
                         .flatMap(problem -> problem.repair().plan(repairs()).steps().stream())
                         .takeWhile(step -> step.action() != Action.SET_OPTION) // what follows it depends on it
                         .filter(step -> step.action().endpointsSuffice())
@@ -64,6 +62,21 @@ public record Substitutes(Planner planner) {
     public Advice enabling(Advice refused, String remedy) {
         return repairs()
                 .step(Action.ENABLE_COMMAND, refused.members(), refused.command(), remedy)
+                .losing(refused.loss())
+                .onlyIfAlso(refused);
+    }
+
+    /** Whether root's login is missing, and the runtime does not know where the password is. */
+    public boolean mayLogIn() {
+        return evidence().client().serving().hashes().allRefused()
+                && evidence().target().options().stream().noneMatch(option -> option.startsWith(" --user"))
+                && evidence().site().runs().first(HostFact.Kind.ROOT_LOGIN).isEmpty();
+    }
+
+    /** Like {@link #enabling}. A later dry run shows whether anything but the login is missing. */
+    public Advice logIn(Advice refused) {
+        return repairs()
+                .step(Action.LOG_IN_TO_REPAIR, refused.members(), refused.command())
                 .losing(refused.loss())
                 .onlyIfAlso(refused);
     }

@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.repair;
 
 import dev.quorate.adapter.etcd.KnownLogLine;
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.cluster.advice.Action;
@@ -17,6 +18,8 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.KubeadmNodes;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.RosterRow;
+import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.Role;
 import java.util.ArrayList;
@@ -40,12 +43,17 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
         if (isLeaving(member)) {
             return List.of(repairs.step(Action.SHRINK_CLUSTER, name));
         }
+        if (new RosterRow(evidence, member).isMisplaced()) {
+            return correct(List.of(member));
+        }
         return switch (evidence.conditionOf(member)) {
             case SERVES, REFUSES, UNSEEN, STOPPED -> List.of(start(member));
             case NO_LEADER, RUNS -> List.of(notTakingPart(member));
             case DAMAGED, FOREIGN, NOT_LISTED ->
                 List.of(rebuild(member.name()).onlyIf(Precondition.Kind.LOG_GONE, lackingLog(List.of(member))));
-            case EMPTY -> List.of(repairs.step(Action.REPLACE_MEMBER, name));
+            case EMPTY ->
+                List.of(repairs.step(Action.REPLACE_MEMBER, name)
+                        .onlyIf(Precondition.Kind.MEMBER_WANTED, isStranger(member) ? name : List.of()));
             case UNREADABLE -> List.of(repairs.step(Action.MAKE_READABLE, name));
             case NOT_INSPECTED ->
                 List.of(repairs.step(
@@ -58,6 +66,11 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                         .toList();
             case SILENT -> List.of(silent(member));
         };
+    }
+
+    /** Nothing on its host, and no start under its entry, shows that the address was not mistyped. */
+    private static boolean isStranger(MemberEvidence member) {
+        return member.has(HostFact.Kind.RESET) && (!member.listed() || isUnstarted(member));
     }
 
     /** Rebuilding it would undo a removal that an operator has asked for. */
@@ -73,6 +86,67 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
         boolean replaced =
                 !member.listed() && !new KubeadmNodes(evidence).joined().isEmpty();
         return replaced ? List.of() : repairs.machines().replaceMachine(member.name(), member.listed());
+    }
+
+    /** Gives {@code members} the URLs of the cluster file: first in the member list, then in their settings. */
+    public List<Advice> correct(List<MemberEvidence> members) {
+        List<Advice> steps = new ArrayList<>();
+        List<RosterRow> rows =
+                members.stream().map(member -> new RosterRow(evidence, member)).toList();
+        rows.stream()
+                .filter(row -> evidence.quorum() && row.wrongEntry().isPresent())
+                .forEach(row -> steps.add(repairs.step(
+                        Action.CORRECT_PEER_URL,
+                        List.of(row.member().name()),
+                        Quoting.of(row.peerUrl().orElseThrow().text()))));
+        List<RosterRow> edited = rows.stream()
+                .filter(row ->
+                        row.member().misconfigured() || !row.wrongSettings().isEmpty())
+                .toList();
+        if (!edited.isEmpty()) {
+            steps.addAll(rewrite(edited));
+        }
+        return steps;
+    }
+
+    /** A member that runs and is not seen without a leader may be serving clients, so only a person may have it restarted. */
+    private List<Advice> rewrite(List<RosterRow> rows) {
+        List<MemberEvidence> members = rows.stream().map(RosterRow::member).toList();
+        List<String> names = MemberEvidence.names(members);
+        // If the files are as they should be, the process has its URLs from somewhere else.
+        boolean ours = repairs.mayConfigure()
+                && members.stream()
+                        .anyMatch(member ->
+                                member.misconfigured() || member.findings().isEmpty());
+        if (!ours && rows.stream().noneMatch(row -> row.wrongSettings().isEmpty())) {
+            return rows.stream().map(this::rewriteByHand).toList();
+        }
+        List<MemberEvidence> running = rows.stream()
+                .filter(RosterRow::isMisplaced)
+                .map(RosterRow::member)
+                .filter(member -> member.hasProcess()
+                        && !member.keepsFailing()
+                        && evidence.conditionOf(member) != MemberCondition.NO_LEADER)
+                .toList();
+        int others = evidence.names(member -> member.votes()
+                        && evidence.conditionOf(member) == MemberCondition.SERVES
+                        && !running.contains(member))
+                .size();
+        boolean outage = !running.isEmpty() && others < evidence.votesAtBest().needed();
+        boolean serving = running.stream().anyMatch(member -> evidence.conditionOf(member) != MemberCondition.RUNS);
+        return List.of(
+                outage || serving
+                        ? repairs.step(Action.CORRECT_MEMBERS, names, outage ? " --allow-outage" : "")
+                        : repairs.step(Action.CONFIGURE_MEMBERS, names));
+    }
+
+    private Advice rewriteByHand(RosterRow row) {
+        return repairs.step(
+                Action.CHANGE_SETTING,
+                List.of(row.member().name()),
+                row.wrongSettings().stream()
+                        .map(entry -> entry.setting() + "=" + row.rightValue(entry))
+                        .collect(Collectors.joining(" and ", "set ", ", and restart etcd")));
     }
 
     private Advice notTakingPart(MemberEvidence member) {
@@ -170,6 +244,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                 continue;
             }
             if (joining.indexOf(member) == 0) {
+                steps.addAll(correct(unreachablePeers()));
                 blocking.stream().map(this::removeUnstarted).forEach(steps::add);
                 joining.stream()
                         .skip(1)
@@ -182,12 +257,34 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
         return steps;
     }
 
+    /** etcd adds no member while one that serves is not connected to all others. */
+    private List<MemberEvidence> unreachablePeers() {
+        return RosterRow.all(evidence)
+                .filter(row -> evidence.conditionOf(row.member()) == MemberCondition.SERVES
+                        && row.isMisplaced()
+                        && row.concernsPeers())
+                .map(RosterRow::member)
+                .toList();
+    }
+
     /** Whether it was added with a peer URL that no member of the cluster file has, and takes no part. */
     private boolean neverJoined(MemberEvidence member) {
         return evidence.conditionOf(member) == MemberCondition.SILENT && isUnstarted(member) && !takesPart(member);
     }
 
+    /** An entry that was meant for a known member only needs that member's URL. */
     private Advice removeUnstarted(MemberEvidence member) {
+        Member entry = member.state().orElseThrow().member();
+        Optional<RosterRow> meant =
+                RosterRow.all(evidence).filter(row -> row.isMeantBy(entry)).findFirst();
+        if (meant.isPresent()
+                && evidence.members().stream().filter(this::neverJoined).count() == 1) {
+            return repairs.step(
+                    Action.UPDATE_PEER_URL,
+                    List.of(member.name()),
+                    Quoting.of(meant.get().peerUrl().orElseThrow().text()),
+                    meant.get().member().name());
+        }
         return repairs.step(
                         Action.REMOVE_MEMBER,
                         List.of(member.name()),

@@ -1,5 +1,7 @@
 package dev.quorate.diagnosis.repair;
 
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.adapter.remote.StaticPods;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
@@ -16,6 +18,7 @@ import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogPosition;
 import dev.quorate.format.store.Integrity;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.session.health.SizeLog;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -226,5 +229,28 @@ public record RebuildAdvice(Repairs repairs, ClusterEvidence evidence) {
         return silent().isEmpty()
                 ? RepairOptions.NONE
                 : RepairOptions.of(repairs.machines().bringBack(silent(), "; they may have the missing data"));
+    }
+
+    /** etcd overwrites a damaged database at each start. The kubelet restarts a static pod for as long as it has the manifest. */
+    public List<Advice> stopDamaged() {
+        boolean pods = evidence.site().kubernetes().pods().isPresent();
+        List<String> names = evidence.names(member ->
+                member.mayBeSalvaged() && (member.runsOrRestarts() || (pods && member.is(ServiceStatus.State.DEAD))));
+        String manifest = ServiceSpec.STATIC_PODS.unit();
+        String how = pods
+                ? ". On the node, run: mv %s %s"
+                        .formatted(StaticPods.DIRECTORY.resolve(manifest), StaticPods.stoppedManifest(manifest))
+                : "";
+        return names.isEmpty() ? List.of() : List.of(repairs.step(Action.STOP_DAMAGED, names, how));
+    }
+
+    /** None unless the only member has a new volume, and its earlier one may still have the data. */
+    public List<Advice> fromReleasedVolume() {
+        return evidence.site().runs().first(HostFact.Kind.NEW_VOLUME).filter(HostFact::hasRemedy).stream()
+                .map(volume -> repairs.step(
+                        Action.REMOVE_OBSTACLE,
+                        List.of(evidence.members().getFirst().name()),
+                        volume.remedy()))
+                .toList();
     }
 }

@@ -37,4 +37,9 @@ public interface Repair {
     static Repair of(Function<Repairs, List<Advice>> steps) {
         return repairs -> RepairOptions.of(steps.apply(repairs));
     }
+
+    /** This repair as the better choice. The rest of the ladder remains as its alternative. */
+    default Repair preferred() {
+        return repairs -> plan(repairs).orElse(repairs.next());
+    }
 }

@@ -7,7 +7,6 @@ import dev.quorate.cluster.advice.Option;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.MachineAdvice;
-import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
@@ -25,12 +24,24 @@ import java.util.stream.Stream;
 /**
  * Makes the steps of a {@link Repair}.
  *
- * @param ofQuorum the repair of the problem that explains why there is no quorum
+ * @param below the repairs of the invariants that are violated further down the ladder
  */
-public record Repairs(ClusterEvidence evidence, Repair ofQuorum) {
+public record Repairs(ClusterEvidence evidence, List<Repair> below) {
 
     /** Enough to hash a database of several gigabytes from a slow disk. */
     private static final Duration HASH_TIMEOUT = Duration.ofMinutes(30);
+
+    /** What the ladder would advise without the invariant that asks. */
+    public RepairOptions next() {
+        return below.isEmpty()
+                ? RepairOptions.NONE
+                : ordered(below.getFirst().plan(new Repairs(evidence, below.subList(1, below.size()))));
+    }
+
+    /** Whether Quorate may change the settings of the members. */
+    public boolean mayConfigure() {
+        return evidence.site().runs().allows(OwnerTask.CONFIGURE);
+    }
 
     /** A step about the whole cluster. */
     public Advice step(Action action, String... arguments) {
@@ -69,9 +80,9 @@ public record Repairs(ClusterEvidence evidence, Repair ofQuorum) {
 
     /** Empty if another system owns the settings of the members. */
     public Optional<Advice> setOption(Setting option, String value, String effect) {
-        boolean allowed = evidence.site().runs().cluster().stream()
-                .allMatch(cluster -> MemberOwner.of(cluster).allows(OwnerTask.CONFIGURE));
-        return allowed ? Optional.of(step(Action.SET_OPTION, option.flag() + "=" + value, effect)) : Optional.empty();
+        return mayConfigure()
+                ? Optional.of(step(Action.SET_OPTION, option.flag() + "=" + value, effect))
+                : Optional.empty();
     }
 
     public SpaceAdvice space() {
@@ -109,10 +120,8 @@ public record Repairs(ClusterEvidence evidence, Repair ofQuorum) {
         if (reasons.contains(UncomparedMember.Reason.TIMED_OUT)) {
             return List.of(step(Action.COMPARE_SLOWLY, HASH_TIMEOUT.toMinutes() + "m"));
         }
-        // Only root gets a hash, so another login does not help if one member has reported its own.
-        boolean refused = reasons.contains(UncomparedMember.Reason.FAILED)
-                && evidence.client().serving().hashes().hashes().isEmpty();
-        return List.of(step(refused ? Action.COMPARE_AS_ROOT : Action.DIAGNOSE));
+        return List.of(
+                step(evidence.client().serving().hashes().allRefused() ? Action.COMPARE_AS_ROOT : Action.DIAGNOSE));
     }
 
     /**

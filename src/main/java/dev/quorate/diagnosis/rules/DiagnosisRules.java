@@ -1,8 +1,7 @@
 package dev.quorate.diagnosis.rules;
 
 import dev.quorate.cluster.advice.RepairOptions;
-import dev.quorate.diagnosis.check.CheckOutcome;
-import dev.quorate.diagnosis.detect.Detectors;
+import dev.quorate.diagnosis.detect.CheckTable;
 import dev.quorate.diagnosis.detect.Problem;
 import dev.quorate.diagnosis.detect.Problems;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
@@ -29,11 +28,7 @@ public final class DiagnosisRules {
     private DiagnosisRules() {}
 
     public static Assessment assess(ClusterEvidence evidence) {
-        Detectors.Result detected = Detectors.run(evidence);
-        return of(new Problems(detected.problems()), evidence, detected.outcomes());
-    }
-
-    static Assessment of(Problems problems, ClusterEvidence evidence, List<CheckOutcome> outcomes) {
+        Problems problems = Problems.of(evidence);
         var planner = Planner.of(problems, evidence);
         Vetting.Result vetted = new Vetting(planner).of(planner.options());
 
@@ -48,17 +43,18 @@ public final class DiagnosisRules {
                                 new EvidenceObservations(evidence).unchecked().stream(),
                                 DryRunCheck.unchecked(evidence).stream())
                         .toList(),
-                problems.reported().stream()
+                problems.all().stream()
                         .flatMap(problem -> problem.condition().stream())
                         .distinct()
                         .toList());
-        return new Assessment(evidence, diagnosis, findings(problems), outcomes, problems.mainCauses());
+        return new Assessment(
+                evidence, diagnosis, findings(problems), CheckTable.outcomes(evidence), problems.mainCauses());
     }
 
     /** The main condition has the severity of the worst problem, unless another condition accounts for that. */
     private static List<Diagnosis> findings(Problems problems) {
-        List<Problem> own = problems.reported().stream()
-                .filter(problem -> !problem.kind().isRoutine())
+        List<Problem> own = problems.all().stream()
+                .filter(problem -> !problems.blockers().contains(problem))
                 .toList();
         Severity worst = own.stream()
                 .map(Problem::severity)

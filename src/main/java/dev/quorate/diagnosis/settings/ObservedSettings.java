@@ -8,16 +8,11 @@ import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.SettingDefaults;
 import dev.quorate.model.nodeconfig.SettingEntry;
-import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.DerivedOptions;
-import dev.quorate.model.spec.MemberUrls;
-import dev.quorate.model.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -137,20 +132,6 @@ public record ObservedSettings(
                                         .isPresent()))
                 .map(option -> option.flag() + "=" + wanted.get(option).orElse("''"))
                 .findFirst();
-    }
-
-    /** The settings with which it listens only at localhost, each with the URL at which {@code cluster} expects it. */
-    public Map<String, String> onlyAtLocalhost(ClusterSpec cluster) {
-        var urls = new MemberUrls(cluster);
-        NodeSpec own = cluster.member(member).orElseThrow();
-        Map<String, String> expected = new TreeMap<>(Map.of(
-                Setting.LISTEN_CLIENT_URLS.flag(),
-                urls.advertiseClients(own),
-                Setting.LISTEN_PEER_URLS.flag(),
-                urls.advertisePeers(own)));
-        expected.values().removeIf(url -> url.matches(LOCAL_URLS));
-        expected.keySet().removeIf(option -> !listensOnlyLocally(option));
-        return expected;
     }
 
     public boolean listensOnlyLocally(String option) {

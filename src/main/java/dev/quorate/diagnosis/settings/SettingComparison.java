@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.settings;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.LoopbackRule;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Findings;
 import dev.quorate.kernel.finding.Location;
@@ -195,5 +196,25 @@ public record SettingComparison(List<ObservedSettings> members, Map<String, Endp
                                                 .replace('_', '-'))
                                 .build()))
                 .toList());
+    }
+
+    /** As after a configuration file was copied from host to host. */
+    public Optional<String> advertisesAnother(String member) {
+        return of(member)
+                .flatMap(own -> own.effective(Setting.ADVERTISE_CLIENT_URLS.flag())
+                        .map(SettingEntry::value)
+                        .filter(url -> !listensAt(own, url)))
+                .filter(url -> url.startsWith("http") && !LoopbackRule.isLocal(new Endpoint(url)))
+                .flatMap(url -> members.stream()
+                        .filter(other -> listensAt(other, url))
+                        .findFirst()
+                        .map(other -> "it advertises %s to clients, which is where %s listens"
+                                .formatted(url, other.member())));
+    }
+
+    private static boolean listensAt(ObservedSettings member, String url) {
+        return member.effective(Setting.LISTEN_CLIENT_URLS.flag())
+                .filter(entry -> List.of(entry.value().split(",")).contains(url))
+                .isPresent();
     }
 }

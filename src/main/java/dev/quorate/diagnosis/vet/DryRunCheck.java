@@ -122,6 +122,9 @@ public record DryRunCheck(Planner planner, List<Cause> causes) {
                 obstacles.isEmpty()
                         ? "'%s' would change nothing".formatted(first.command())
                         : refusal(first.command(), reasons(obstacles), refused)));
+        if (!obstacles.isEmpty() && planner.substitutes().mayLogIn()) {
+            return List.of(planner.substitutes().logIn(first));
+        }
         String remedy = remedies(obstacles);
         if (!remedy.isEmpty()) {
             return List.of(planner.substitutes().enabling(first, remedy));

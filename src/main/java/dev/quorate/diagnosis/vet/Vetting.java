@@ -2,7 +2,6 @@ package dev.quorate.diagnosis.vet;
 
 import dev.quorate.cluster.advice.Option;
 import dev.quorate.cluster.advice.RepairOptions;
-import dev.quorate.diagnosis.detect.ProblemRole;
 import dev.quorate.diagnosis.plan.Planner;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
@@ -29,8 +28,7 @@ public record Vetting(Planner planner) {
 
     /** The search for a cause ends when an obstacle is known, and no step is advised that another one includes. */
     private RepairOptions needed(RepairOptions options) {
-        boolean causeKnown = planner.problems().due().stream()
-                .anyMatch(problem -> problem.role().timing() == ProblemRole.Timing.BEFORE);
+        boolean causeKnown = !planner.problems().obstacles().isEmpty();
         return options.map(option -> new Option(option.steps().stream()
                 .filter(step -> !causeKnown || !step.action().seeksCause())
                 .filter(step -> option.now().stream().noneMatch(other -> other.includes(step)))

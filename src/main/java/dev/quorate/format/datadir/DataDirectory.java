@@ -321,4 +321,9 @@ public record DataDirectory(
     public StoredIdentity identity() {
         return new StoredIdentity(memberId(), clusterId(), database);
     }
+
+    /** Whether it has only what etcd writes at its first start. Those entries have term 1. */
+    public boolean hasNeverServed() {
+        return startable() && lastTerm() <= 1 && revision() <= 1;
+    }
 }

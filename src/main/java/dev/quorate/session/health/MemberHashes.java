@@ -101,4 +101,10 @@ public record MemberHashes(
                         .stream())
                 .collect(Collectors.joining(", ", "hashes at revision " + revision + ": ", ""));
     }
+
+    /** Only root gets a hash, so another login cannot help if one member has reported its own. */
+    public boolean allRefused() {
+        return hashes.isEmpty()
+                && uncompared.stream().anyMatch(each -> each.reason() == UncomparedMember.Reason.FAILED);
+    }
 }

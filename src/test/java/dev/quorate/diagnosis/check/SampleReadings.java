@@ -7,7 +7,7 @@ import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
-import dev.quorate.diagnosis.detect.Detectors;
+import dev.quorate.diagnosis.detect.CheckTable;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.HostEvidence;
@@ -50,7 +50,7 @@ public final class SampleReadings {
 
     /** The outcome of the check with this ID. */
     static CheckOutcome outcome(String id, ClusterState state, Readings readings, Instant now) {
-        return Detectors.run(evidence(state, MemberHashes.NONE, readings, now)).outcomes().stream()
+        return CheckTable.outcomes(evidence(state, MemberHashes.NONE, readings, now)).stream()
                 .filter(outcome -> outcome.id().equals(id))
                 .findFirst()
                 .orElseThrow();

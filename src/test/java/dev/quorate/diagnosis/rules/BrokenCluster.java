@@ -144,6 +144,18 @@ public final class BrokenCluster {
         return this;
     }
 
+    /** It is in the cluster file, but not in the member list. */
+    BrokenCluster unlisted(MemberFindings findings) {
+        members.add(new MemberEvidence(
+                "etcd" + (members.size() + 1),
+                Optional.empty(),
+                false,
+                Optional.of(host(State.DEAD, ROOM)),
+                "",
+                Optional.of(findings)));
+        return this;
+    }
+
     BrokenCluster withFullDisk() {
         return dead(0, findings(data(2, 10, Optional.empty()), "", List.of()));
     }

@@ -133,7 +133,7 @@ class CausesTest {
             Diagnosis found = cluster.with(stalled).diagnosis();
 
             assertThat(facts(found).getFirst()).startsWith("etcd3: its open connections to etcd1 are stalled");
-            assertThat(found.steps()).extracting(Advice::action).containsExactly(Action.WAIT_FOR_CONNECTIONS);
+            assertThat(found.steps()).extracting(Advice::action).startsWith(Action.WAIT_FOR_CONNECTIONS);
         }
     }
 

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -148,7 +149,15 @@ class FoundClusterTest {
                 Optional.of(ClusterSpec.of("prod", List.of(NodeSpec.of("etcd1", "10.0.0.1")))
                         .withEtcd(EtcdSpec.DEFAULT.withSource(new EtcdSpec.Source.Present()))));
         var moved = new SettingComparison(
-                List.of(settings("etcd1", "listen-client-urls", "http://10.0.0.1:4001")), Map.of());
+                List.of(new ObservedSettings(
+                        "etcd1",
+                        new EtcdVersion(3, 5, 30),
+                        Stream.of("listen-client-urls", "advertise-client-urls")
+                                .map(flag -> SettingEntry.inEffect(flag, "flag", "http://10.0.0.1:4001"))
+                                .toList(),
+                        ObservedSettings.Coverage.NONE,
+                        "")),
+                Map.of());
 
         assertThat(DiagnosisRules.assess(cluster.evidence().with(moved))
                         .diagnosis()

@@ -11,7 +11,6 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EndedCluster;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.OutdatedCopy;
-import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
@@ -39,7 +38,7 @@ class OutdatedCopyAdviceTest {
                         .unanswering()
                         .evidence());
 
-        Advice step = new Repairs(evidence, Repair.NONE).step(Action.REPAIR_CONNECTION, "specify the CA");
+        Advice step = new Repairs(evidence, List.of()).step(Action.REPAIR_CONNECTION, "specify the CA");
 
         assertThat(step.command()).isEqualTo("cluster adopt prod --update");
         assertThat(step.afterAdoption()).isEmpty();

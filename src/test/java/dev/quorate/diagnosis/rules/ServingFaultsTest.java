@@ -22,8 +22,10 @@ import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.settings.ObservedSettings;
 import dev.quorate.diagnosis.settings.SettingComparison;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberOverrides;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.Metrics;
 import dev.quorate.session.health.MetricsPeriod;
@@ -242,8 +244,17 @@ class ServingFaultsTest {
     @CsvSource({"4001, if a proxy should serve that URL", "2379, --dial-timeout"})
     void moreTimeDoesNotHelpAtAPortThatEtcdDoesNotServe(int port, String advice) {
         BrokenCluster silent = new BrokenCluster().unanswering();
+        MemberOverrides own = MemberOverrides.NONE.withOptions(
+                Map.of(
+                        Setting.LISTEN_CLIENT_URLS,
+                        "http://10.0.0.1:2379",
+                        Setting.ADVERTISE_CLIENT_URLS,
+                        "http://192.0.2.1:" + port),
+                MemberOverrides.NONE.unset());
         silent.runs = new RunEvidence(
-                RunReports.NONE, Optional.of(ClusterSpec.of("prod", List.of(NodeSpec.of("etcd1", "10.0.0.1")))));
+                RunReports.NONE,
+                Optional.of(ClusterSpec.of(
+                        "prod", List.of(NodeSpec.of("etcd1", "10.0.0.1").withOverrides(own)))));
         var member = new ObservedSettings(
                 "etcd1",
                 new EtcdVersion(3, 5, 30),

@@ -15,6 +15,7 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceSubject;
 import dev.quorate.diagnosis.evidence.MassDeletion;
 import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.diagnosis.evidence.PeerLink;
 import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
@@ -78,14 +79,18 @@ class SettingAdviceTest {
     void rewritesTheConfigurationOfMembersThatRunWithoutIt() {
         var findings = MemberFixtures.findings(
                 MemberFixtures.data(2, 9, Optional.empty()), "", List.of("etcd's configuration"));
-        ClusterEvidence evidence =
-                new BrokenCluster().unanswering(findings).unanswering(findings).evidence();
+        BrokenCluster cluster = new BrokenCluster().unanswering(findings).unanswering(findings);
+        cluster.runs = new RunEvidence(
+                RunReports.NONE,
+                Optional.of(ClusterSpec.of(
+                        "prod", List.of(NodeSpec.of("etcd1", "10.0.0.1"), NodeSpec.of("etcd2", "10.0.0.2")))));
+        ClusterEvidence evidence = cluster.evidence();
         var emptied = new SettingComparison(
                 List.of(member("etcd1", "name", "default"), member("etcd2", "name", "default")), Map.of());
 
         assertThat(DiagnosisRules.assess(evidence.with(emptied)).diagnosis().steps())
                 .extracting(Advice::action)
-                .containsExactly(Action.CONFIGURE_MEMBERS);
+                .containsExactly(Action.CORRECT_MEMBERS);
         assertThat(DiagnosisRules.assess(evidence).condition()).isEqualTo(ClusterCondition.UNANSWERED);
     }
 
@@ -220,9 +225,10 @@ class SettingAdviceTest {
         Diagnosis found =
                 DiagnosisRules.assess(cluster.evidence().with(settings)).diagnosis();
 
-        assertThat(found.advice()).extracting(Advice::action).containsOnly(Action.CHANGE_SETTING);
+        assertThat(found.condition()).isEqualTo(ClusterCondition.UNANSWERED);
+        assertThat(found.steps()).extracting(Advice::action).containsOnly(Action.CHANGE_SETTING);
         assertThat(found.next())
-                .contains("https://10.0.0.1:2380 to listen-peer-urls", "https://10.0.0.2:2379 to listen-client-urls");
+                .contains("listen-peer-urls=https://10.0.0.1:2380", "listen-client-urls=https://10.0.0.2:2379");
     }
 
     @Test
@@ -262,13 +268,13 @@ class SettingAdviceTest {
         MemberFindings failed = MemberFixtures.findings(
                 Optional.empty(), "--initial-cluster has a but missing from --initial-advertise-peer-urls", List.of());
 
-        assertThat(foundOverSsh(new BrokenCluster().stopped(failed)).next()).contains("if this cluster has never run");
+        assertStartsOver(foundOverSsh(new BrokenCluster().stopped(failed)));
         assertThat(new BrokenCluster().stopped(failed).diagnosis().condition()).isEqualTo(ClusterCondition.DATA_LOST);
     }
 
     @Test
-    void theFirstMemberOfANewClusterWaitsForTheOthers() {
-        assertThat(foundOverSsh(firstOfThree(1)).next()).contains("also start etcd on etcd2, etcd3");
+    void theFirstMemberOfANewClusterHasNothingToRecover() {
+        assertStartsOver(foundOverSsh(firstOfThree(1)));
         assertThat(foundOverSsh(firstOfThree(2)).condition()).isEqualTo(ClusterCondition.QUORUM_LOST);
     }
 
@@ -276,8 +282,7 @@ class SettingAdviceTest {
     void aLogWithoutAnyEntryNeedsANewStartRatherThanMoreTime() {
         MemberFindings blank = MemberFixtures.findings(MemberFixtures.data(0, 0, Optional.empty()), "", List.of());
 
-        assertThat(foundOverSsh(new BrokenCluster().unanswering(blank)).next())
-                .contains("does not even list the members");
+        assertStartsOver(foundOverSsh(new BrokenCluster().unanswering(blank)));
     }
 
     @Test
@@ -372,5 +377,33 @@ class SettingAdviceTest {
                 .diagnosis();
 
         assertThat(found.steps().getFirst().effect()).contains("rewrites the configuration of etcd3");
+    }
+
+    private static void assertStartsOver(Diagnosis found) {
+        assertThat(found.condition()).isEqualTo(ClusterCondition.NEVER_FORMED);
+        assertThat(found.advice())
+                .filteredOn(step -> step.action() == Action.START_OVER)
+                .singleElement()
+                .satisfies(step -> assertThat(step.text()).contains("only if the cluster is new"));
+    }
+
+    @Test
+    void aPeerThatCannotBeReachedIsCorrectedBeforeAnotherMemberJoins() {
+        BrokenCluster cluster = new BrokenCluster()
+                .serving()
+                .serving()
+                .withoutData()
+                .with(new PeerLink(
+                        "etcd2", "etcd1", new Endpoint("https://10.0.0.1:2380"), PeerLink.Result.REFUSED, ""));
+        cluster.runs = new RunEvidence(
+                RunReports.NONE, Optional.of(ClusterSpec.of("prod", List.of(NodeSpec.of("etcd1", "10.0.0.1")))));
+        var local =
+                new SettingComparison(List.of(member("etcd1", "listen-peer-urls", "https://127.0.0.1:2380")), Map.of());
+
+        assertThat(DiagnosisRules.assess(cluster.evidence().with(local))
+                        .diagnosis()
+                        .steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.CORRECT_MEMBERS, Action.REPLACE_MEMBER);
     }
 }

@@ -4,19 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
-import dev.quorate.diagnosis.detect.Detectors;
 import dev.quorate.diagnosis.detect.Problem;
-import dev.quorate.diagnosis.detect.ProblemKind;
 import dev.quorate.diagnosis.detect.Problems;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
 import dev.quorate.diagnosis.plan.Planner;
 import dev.quorate.diagnosis.result.Diagnosis;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -28,46 +23,39 @@ class StagesTest {
             .toList();
 
     @Test
-    void theOrderOfTheDetectorsMeansNothing() {
-        var random = new Random(1);
+    void anExplanationChangesNeitherTheVerdictNorAStep() {
         for (ClusterEvidence evidence : CLUSTERS) {
-            List<Problem> found = new ArrayList<>(Detectors.run(evidence).problems());
-            Collections.shuffle(found, random);
+            var all = Problems.of(evidence);
+            var bare =
+                    new Problems(all.faults(), all.obstacles(), all.later(), all.blockers(), all.offers(), List.of());
 
-            assertThat(DiagnosisRules.of(
-                            new Problems(found),
-                            evidence,
-                            Detectors.run(evidence).outcomes()))
-                    .isEqualTo(DiagnosisRules.assess(evidence));
+            assertThat(bare.condition()).isEqualTo(all.condition());
+            assertThat(Planner.of(bare, evidence).options())
+                    .isEqualTo(Planner.of(all, evidence).options());
         }
     }
 
     @Test
-    void thePlanKeepsEveryStepOfEveryRepairThatIsDue() {
+    void thePlanKeepsEveryStepOfEveryObstacle() {
         for (ClusterEvidence evidence : CLUSTERS) {
-            var problems = new Problems(Detectors.run(evidence).problems());
-            var planner = Planner.of(problems, evidence);
+            var planner = Planner.of(Problems.of(evidence), evidence);
             List<Advice> planned = planner.options().steps();
 
-            for (Problem problem : problems.due()) {
+            for (Problem problem : planner.problems().obstacles()) {
                 assertThat(problem.repair().plan(planner.repairs()).steps())
-                        .as("%s", problem.kind())
+                        .as("%s", problem.causes())
                         .allMatch(step -> planned.stream().anyMatch(step::repeats));
             }
         }
     }
 
     @Test
-    void aClusterIsHealthyOnlyIfItWasFoundAvailable() {
-        List<ClusterEvidence> healthy = CLUSTERS.stream()
-                .filter(evidence -> DiagnosisRules.assess(evidence).diagnosis().healthy())
-                .toList();
-
-        assertThat(healthy)
+    void aClusterIsHealthyOnlyIfEveryMemberServes() {
+        assertThat(CLUSTERS)
+                .filteredOn(
+                        evidence -> DiagnosisRules.assess(evidence).diagnosis().healthy())
                 .isNotEmpty()
-                .allSatisfy(evidence -> assertThat(Detectors.run(evidence).problems())
-                        .map(Problem::kind)
-                        .contains(ProblemKind.AVAILABLE));
+                .allMatch(evidence -> evidence.quorum() && evidence.allServe());
     }
 
     @Test

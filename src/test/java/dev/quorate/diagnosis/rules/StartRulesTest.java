@@ -385,4 +385,28 @@ class StartRulesTest {
                         .next())
                 .startsWith("for etcd1, etcd2: mount");
     }
+
+    @Test
+    void etcdIsInstalledOnABareHostUnaskedOnlyIfItsMemberHasStartedThere() {
+        MemberFindings bare = blocked(Optional.empty(), HostFact.of("host-reset", "/etc/etcd/etcd.env"));
+
+        assertThat(new BrokenCluster()
+                        .serving()
+                        .serving()
+                        .stopped(bare)
+                        .diagnosis()
+                        .advice()
+                        .getFirst())
+                .returns(Action.REPLACE_MEMBER, Advice::action)
+                .returns(false, Advice::conditional);
+        assertThat(new BrokenCluster()
+                        .serving()
+                        .serving()
+                        .unlisted(bare)
+                        .diagnosis()
+                        .advice()
+                        .getFirst())
+                .returns(Action.REPLACE_MEMBER, Advice::action)
+                .returns(true, Advice::conditional);
+    }
 }

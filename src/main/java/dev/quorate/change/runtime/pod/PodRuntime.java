@@ -122,11 +122,6 @@ public final class PodRuntime extends AbstractRuntime {
     }
 
     @Override
-    public boolean canBeginAlone() {
-        return true;
-    }
-
-    @Override
     public Optional<String> caption(ClusterSpec cluster) {
         return Optional.of("%s: etcd %s in kubeadm static pods, data in %s; certificates: managed by kubeadm, in %s"
                 .formatted(

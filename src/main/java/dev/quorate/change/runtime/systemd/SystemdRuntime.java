@@ -10,19 +10,23 @@ import dev.quorate.change.step.host.CheckOtherEtcd;
 import dev.quorate.change.step.host.ContentComparison;
 import dev.quorate.change.step.host.OwnContent;
 import dev.quorate.change.step.member.AdoptedFileGuard;
+import dev.quorate.cluster.advice.AdviceTarget;
 import dev.quorate.cluster.definition.MemberSources;
 import dev.quorate.cluster.node.DataOwner;
 import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.ForcedStart;
 import dev.quorate.cluster.node.HostInstallation;
+import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.MemberSite;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.RunReports;
 import dev.quorate.cluster.node.ServiceUnit;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.nodeconfig.MemberTexts;
 import dev.quorate.model.nodeconfig.RenderedFile;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.ServiceSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +48,11 @@ public final class SystemdRuntime extends InstalledRuntime {
     @Override
     public MemberOwner owner() {
         return MemberOwner.none("systemd unit", Map.of());
+    }
+
+    @Override
+    public MachineAdvice advice(ClusterSpec cluster, AdviceTarget target, RunReports reports) {
+        return new SystemdAdvice(target, cluster);
     }
 
     @Override

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Restarts a member that runs but does not answer, after its files were corrected. No quorum is waited for: there may be none
+ * Restarts a member that runs but does not answer or has no leader, after its files were corrected. No quorum is waited for: there may be none
  * until several such members have been restarted.
  */
 public final class RestartUnresponsiveMember implements GuardedStep {
@@ -64,7 +64,7 @@ public final class RestartUnresponsiveMember implements GuardedStep {
     private boolean answers() {
         try (EtcdClient client = member.connect()) {
             client.membership().list(false);
-            return true;
+            return client.endpoints().stream().anyMatch(endpoint -> AwaitHealthy.isLed(client, endpoint));
         } catch (OperatorException e) {
             return e.failure().exitCode() != ExitCode.BAD_CONNECTION;
         }

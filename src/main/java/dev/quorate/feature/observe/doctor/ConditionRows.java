@@ -3,7 +3,7 @@ package dev.quorate.feature.observe.doctor;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.diagnosis.check.CheckOutcome;
-import dev.quorate.diagnosis.detect.Detectors;
+import dev.quorate.diagnosis.detect.CheckTable;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.result.Cause;
@@ -51,7 +51,7 @@ record ConditionRows(Assessment assessment) {
                                 condition == ClusterCondition.FORCE_FLAG ? List.of() : rows,
                                 List.of())));
         for (CheckOutcome check : assessment.outcomes()) {
-            List<Finding> rows = check.id().equals(Detectors.CLIENT_PATHS)
+            List<Finding> rows = check.id().equals(CheckTable.CLIENT_PATHS)
                     ? refusals()
                     : Optional.ofNullable(outcomes.get(check.id()))
                             .map(CheckOutcome::findings)

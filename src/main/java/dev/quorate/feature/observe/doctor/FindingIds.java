@@ -1,6 +1,6 @@
 package dev.quorate.feature.observe.doctor;
 
-import dev.quorate.diagnosis.detect.Detectors;
+import dev.quorate.diagnosis.detect.CheckTable;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.command.CompletionKind;
@@ -16,7 +16,7 @@ final class FindingIds {
                     Arrays.stream(ClusterCondition.values())
                             .filter(condition -> condition != ClusterCondition.HEALTHY)
                             .map(ClusterCondition::id),
-                    Stream.concat(Detectors.ids().stream(), Stream.of(DiskMeasurement.ID)))
+                    Stream.concat(CheckTable.ids().stream(), Stream.of(DiskMeasurement.ID)))
             .distinct()
             .toList();
 

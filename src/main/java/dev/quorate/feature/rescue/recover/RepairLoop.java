@@ -13,6 +13,7 @@ import dev.quorate.cluster.advice.Automation;
 import dev.quorate.cluster.advice.Option;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.home.UnattendedRepair;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.FailedRepair;
 import dev.quorate.diagnosis.repair.MemberAdvice;
 import dev.quorate.diagnosis.result.Diagnosis;
@@ -23,8 +24,10 @@ import dev.quorate.kernel.command.InnerCommands;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.MemberState;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +42,9 @@ final class RepairLoop {
 
     /** Far more than any repair needs. It ends a run whose advice has other arguments each time. */
     private static final int MAX_STEPS = 30;
+
+    /** Diagnoses that ask for a password. */
+    private static final Set<Action> LOGINS = EnumSet.of(Action.LOG_IN, Action.LOG_IN_TO_REPAIR);
 
     private final Invocation invocation;
     private final InnerCommands commands;
@@ -138,6 +144,15 @@ final class RepairLoop {
             return Optional.of(RepairEnd.NO_PROGRESS);
         }
         Optional<NextStep.Candidate> chosen = next.choose(this::isConfirmed);
+        Optional<Advice> login = latest.diagnosis().options().all().stream()
+                .limit(2)
+                .map(Option::first)
+                .filter(first -> LOGINS.contains(first.action()))
+                .findFirst();
+        if (chosen.isEmpty() && login.isPresent() && invocation.interactive()) {
+            screen.diagnosis(latest);
+            return take(login.get());
+        }
         if (chosen.isEmpty()) {
             return Optional.of(next.exists() && !isAttended() ? RepairEnd.NEEDS_CONFIRMATION : RepairEnd.MANUAL);
         }
@@ -175,8 +190,19 @@ final class RepairLoop {
                 invocation.readLine(AdviceText.question(precondition.kind(), members) + " (yes/no) "));
     }
 
-    /** A member that has never started has no name, and the advice has only its ID. */
+    /** A member that has never started has no name, and the advice has only its ID or a made-up name. */
     private String nameOrAddress(String name) {
+        Optional<NodeSpec> bare = latest.evidence()
+                .site()
+                .runs()
+                .cluster()
+                .flatMap(cluster -> cluster.member(name))
+                .filter(_ -> latest.evidence()
+                        .names(member -> member.has(HostFact.Kind.RESET))
+                        .contains(name));
+        if (bare.isPresent()) {
+            return "%s on %s".formatted(name, bare.get().address());
+        }
         return latest.evidence().state().stream()
                 .flatMap(state -> state.members().stream())
                 .map(MemberState::member)
@@ -196,7 +222,7 @@ final class RepairLoop {
             return adoptFor(step);
         }
         tried.add(step);
-        if (Automation.of(step) != Automation.DIAGNOSIS) {
+        if (Automation.of(step) != Automation.DIAGNOSIS && !LOGINS.contains(step.action())) {
             return change(step);
         }
         invocation.note("checking further: " + step.command());
@@ -233,9 +259,11 @@ final class RepairLoop {
         return !adopted.isEmpty() && needsNoDryRun(step) ? take(adopted.getFirst()) : diagnose();
     }
 
-    /** Before the adoption, no dry run could show what else the step would do. A person sees that in its plan. */
+    /** Before the adoption, no dry run could show what else the step would do. A person sees that in its plan, unless that is likely to be refused. */
     private boolean needsNoDryRun(Advice step) {
         return Automation.of(step) != Automation.DIAGNOSIS
+                && !latest.evidence().client().serving().hashes().allRefused()
+                && latest.evidence().having(HostFact.Kind.RESET).isEmpty()
                 && (invocation.interactive()
                         || step.action() == Action.REPLACE_MEMBER
                         || step.arguments().contains(MemberAdvice.START_ONLY));

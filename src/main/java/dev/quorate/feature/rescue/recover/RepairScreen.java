@@ -116,7 +116,8 @@ final class RepairScreen {
         return invocation.interactive()
                 && invocation.brief()
                 && step.afterAdoption().isEmpty()
-                && Set.of(Action.REPAIR_OWNER, Action.DELAY_START).contains(step.action());
+                && Set.of(Action.REPAIR_OWNER, Action.DELAY_START, Action.CONTROL_SERVICE)
+                        .contains(step.action());
     }
 
     void changed() {

@@ -87,8 +87,14 @@ final class Operator {
         if (question.matches("(Remove .* from the cluster|Will .* stay off|(Is|Are) the hosts? of).*")) {
             return isAbout(question, host -> host > story.wanted());
         }
+        if (question.matches("Should .* be in the cluster.*")) {
+            return isAbout(question, host -> host <= story.wanted());
+        }
         if (question.matches("Is the (data|write-ahead log) of .*")) {
             return isAbout(question, host -> story.lostData(host) || story.has(Mistake.Kind.MEMBER_REMOVE, host));
+        }
+        if (question.matches(".*(never had keys|had keys before).*")) {
+            return question.contains("never") == (story.moment() == Story.Moment.FIRST_START);
         }
         if (question.contains("by accident")) {
             return !story.about(Mistake.Subject.DATA).isEmpty();

@@ -104,6 +104,19 @@ class RepairLoopTest {
     }
 
     @Test
+    void onlyAPersonIsAskedToLogIn() throws Exception {
+        RepairOptions refused = RepairOptions.of(step(Action.LOG_IN_TO_REPAIR, "member replace m"))
+                .or(FORCE);
+        assertEnds("manual", refused);
+        assertThat(cluster.ran).isEmpty();
+
+        operator.atTerminal();
+        repair(refused, RepairOptions.of(REPLACE));
+
+        assertThat(cluster.ran).containsExactly("recover --user root", "member replace m");
+    }
+
+    @Test
     void remembersThatAHostIsLost() {
         operator.atTerminal().typing("yes");
         Advice shrink = step(Action.SHRINK_CLUSTER).onlyIf(Precondition.Kind.MEMBER_UNWANTED);
