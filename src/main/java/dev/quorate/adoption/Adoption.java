@@ -41,8 +41,10 @@ import java.util.stream.Stream;
  * @param remarks what the specification cannot express, and the problems that were found; one sentence each
  * @param complete whether the files of all members were read
  * @param uninspected by address, why the settings of a host are unknown
+ * @param read the addresses of the members whose files were read, if it is not complete
  */
-public record Adoption(ClusterSpec spec, List<String> remarks, boolean complete, Map<String, Failure> uninspected) {
+public record Adoption(
+        ClusterSpec spec, List<String> remarks, boolean complete, Map<String, Failure> uninspected, List<String> read) {
 
     /** The token that etcd uses if none is set. */
     public static final String DEFAULT_TOKEN = "etcd-cluster";
@@ -52,7 +54,7 @@ public record Adoption(ClusterSpec spec, List<String> remarks, boolean complete,
     }
 
     public Adoption(ClusterSpec spec, List<String> remarks, boolean complete) {
-        this(spec, remarks, complete, Map.of());
+        this(spec, remarks, complete, Map.of(), List.of());
     }
 
     /** The remark about one of the {@code uninspected} hosts. */
@@ -130,7 +132,11 @@ public record Adoption(ClusterSpec spec, List<String> remarks, boolean complete,
                         Stream.concat(spec.members().stream(), members.stream()).toList()),
                 all,
                 complete && members.isEmpty(),
-                reasons);
+                reasons,
+                spec.members().stream()
+                        .map(NodeSpec::address)
+                        .filter(_ -> !members.isEmpty())
+                        .toList());
     }
 
     /** With a remark on each of {@code members} that the specification lacks, or has under another name. */
@@ -139,12 +145,13 @@ public record Adoption(ClusterSpec spec, List<String> remarks, boolean complete,
                 spec,
                 Stream.concat(remarks.stream(), members.remarks(spec).stream()).toList(),
                 complete,
-                uninspected);
+                uninspected,
+                read);
     }
 
     Adoption and(String remark) {
         return new Adoption(
-                spec, Stream.concat(remarks.stream(), Stream.of(remark)).toList(), complete, uninspected);
+                spec, Stream.concat(remarks.stream(), Stream.of(remark)).toList(), complete, uninspected, read);
     }
 
     private static void requireOneKind(List<FoundMember> members) {
@@ -279,7 +286,7 @@ public record Adoption(ClusterSpec spec, List<String> remarks, boolean complete,
 
     /** The same cluster under another name. */
     public Adoption named(String name) {
-        return new Adoption(spec.named(name), remarks, complete, uninspected);
+        return new Adoption(spec.named(name), remarks, complete, uninspected, read);
     }
 
     /** Reads the record that changes have left on the hosts that were inspected. */

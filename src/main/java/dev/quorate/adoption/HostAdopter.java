@@ -396,7 +396,11 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 .sorted(Comparator.comparing(NodeSpec::name))
                 .toList();
         return new Adoption(
-                adoption.spec().withMembers(all), adoption.remarks(), adoption.complete(), adoption.uninspected());
+                adoption.spec().withMembers(all),
+                adoption.remarks(),
+                adoption.complete(),
+                adoption.uninspected(),
+                adoption.read());
     }
 
     /** A loopback address in the list of a remote cluster would make every later command log in to the operator's machine. */

@@ -168,7 +168,7 @@ public record OperationContext(
     /** The layout of {@code member} with a host or a state that differs from the cluster file. */
     public NodeLayout layout(NodeSpec member, State state) {
         return new NodeLayout(spec(), member, hosts.apply(member), state, false)
-                .withUnverified(cluster.unverified())
+                .withUnverified(cluster.unverified(member))
                 .withAdopted(clusterDirectory().isAdopted());
     }
 

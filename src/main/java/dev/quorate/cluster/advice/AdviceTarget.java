@@ -69,4 +69,8 @@ public record AdviceTarget(
     public boolean isOutdated() {
         return adoption.filter(arguments -> arguments.endsWith(UPDATE)).isPresent();
     }
+
+    public boolean hasUser() {
+        return options.stream().anyMatch(option -> option.startsWith(" --user"));
+    }
 }

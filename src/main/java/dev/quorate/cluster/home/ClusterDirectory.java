@@ -4,11 +4,13 @@ import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.file.ClusterFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -114,6 +116,24 @@ public record ClusterDirectory(Path directory, Path copies) {
 
     public Path adoptionVerified() {
         return path(StateFile.ADOPTION_VERIFIED);
+    }
+
+    /** @param read the addresses of the members that were inspected, if others were not */
+    public void recordAdoption(String name, List<String> read) {
+        ClusterFile.write(
+                adopted(),
+                name + "\n"
+                        + read.stream().map(address -> "read " + address + "\n").collect(Collectors.joining()),
+                true);
+    }
+
+    /** Whether an incomplete adoption has inspected the member at {@code address}. */
+    boolean wasRead(String address) {
+        try {
+            return Files.readAllLines(adopted()).contains("read " + address);
+        } catch (IOException _) {
+            return false; // the host is then compared with the cluster file
+        }
     }
 
     /** Records that the cluster file of an adopted cluster has been compared with all hosts. */

@@ -257,12 +257,17 @@ public record KnownCluster(
         State state = known || joined.names().isEmpty() ? State.NEW : State.EXISTING;
         return new NodeLayout(spec, member, host, state, known)
                 .after(former)
-                .withUnverified(unverified())
+                .withUnverified(unverified(member))
                 .withAdopted(clusterDirectory.isAdopted());
     }
 
     private Optional<Node> formerNode(ClusterSpec before, NodeSpec member, Host host) {
         return former(before, member).map(old -> new NodeLayout(before, old, host, State.NEW, true).node());
+    }
+
+    /** Empty also if adoption has inspected {@code member}, so that a difference there is a correction and no guess. */
+    public Optional<ClusterSpec> unverified(NodeSpec member) {
+        return unverified().filter(_ -> !clusterDirectory.wasRead(member.address()));
     }
 
     /** The cluster as adoption described it; empty if that is known to match all hosts. */

@@ -32,21 +32,8 @@ final class AccessDetectors {
                                 .runs()
                                 .first(HostFact.Kind.ROOT_LOGIN)
                                 .map(login -> RepairOptions.of(repairs.step(Action.REPAIR_CONNECTION, login.remedy())))
-                                .orElse(logIn(repairs))
+                                .orElse(repairs.logIn())
                                 .or(repairs.step(Action.RESET_PASSWORD).onlyIf(Precondition.Kind.PASSWORD_LOST))));
-    }
-
-    /** A cluster that was just found on its hosts has no context to log in to until it is adopted. */
-    private static RepairOptions logIn(Repairs repairs) {
-        RepairOptions inContext = RepairOptions.of(repairs.step(Action.LOG_IN));
-        return repairs.evidence().hosts()
-                        && repairs.evidence().subject().unknown().isPresent()
-                ? RepairOptions.of(
-                                repairs.step(
-                                        Action.REPAIR_CONNECTION,
-                                        "authentication is enabled, so add --user root with its password, or a --cert whose common name is a user with the root role"))
-                        .or(inContext)
-                : inContext;
     }
 
     /** That Quorate may not look says nothing about the cluster. */

@@ -51,6 +51,10 @@ final class FirstStartDetector {
 
     /** The remedy for an error that the right names and URLs would not cure. */
     private static Optional<String> hostFault(ClusterEvidence evidence) {
+        List<String> bare = evidence.names(member -> member.has(HostFact.Kind.RESET));
+        if (!bare.isEmpty()) {
+            return Optional.of("install etcd and its settings on " + String.join(", ", bare));
+        }
         if (!evidence.having(HostFact.Kind.ADDRESS).isEmpty()) {
             return Optional.of(
                     "put each host's own address or 0.0.0.0 in its listen URLs, and the address at which others reach it in its advertised URLs and in initial-cluster");

@@ -22,7 +22,8 @@ final class Ladder {
                     SplitDetectors::restoredSeparately,
                     SplitDetectors::startedAlone,
                     SplitDetectors::oldCluster,
-                    SplitDetectors::separateClusters),
+                    SplitDetectors::separateClusters,
+                    withQuorum(SplitDetectors::outnumbered)),
             // The members accept this user and each other.
             AccessDetectors::lockedOut,
             AccessDetectors::certificatesExpired,

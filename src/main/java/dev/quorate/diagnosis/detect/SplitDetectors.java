@@ -5,6 +5,7 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.AdviceText;
 import dev.quorate.cluster.advice.Loss;
+import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.node.SeparateRestore;
@@ -27,9 +28,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Detectors for members that belong to different clusters. */
@@ -99,7 +102,10 @@ final class SplitDetectors {
                 joined.stream().filter(member -> member.management().alone()).toList();
         List<MemberEvidence> others =
                 joined.stream().filter(member -> !member.management().alone()).toList();
-        if (alone.isEmpty() || joined.size() < 2 || areFailedJoins(others)) {
+        if (alone.isEmpty()
+                || joined.size() < 2
+                || evidence.loginRefusal().isPresent()
+                || areFailedJoins(evidence, others)) {
             return Optional.empty();
         }
         List<Cause> causes = alone.stream()
@@ -131,10 +137,19 @@ final class SplitDetectors {
         return onlyFault ? Optional.of(Problem.of(ClusterCondition.DEGRADED, causes, rebuild)) : Optional.empty();
     }
 
-    private static boolean areFailedJoins(List<MemberEvidence> members) {
+    /** A static pod that has lost its data begins alone by itself, so for pods it is not enough that the others have none. */
+    private static boolean areFailedJoins(ClusterEvidence evidence, List<MemberEvidence> others) {
         List<DataDirectory> data =
-                members.stream().flatMap(member -> member.data().stream()).toList();
-        return !data.isEmpty() && data.stream().allMatch(DataDirectory::hasNeverServed);
+                others.stream().flatMap(member -> member.data().stream()).toList();
+        boolean neverAdded = evidence.quorum()
+                && !others.isEmpty()
+                && others.stream().allMatch(member -> evidence.conditionOf(member) == MemberCondition.EMPTY)
+                && evidence.site()
+                        .runs()
+                        .cluster()
+                        .filter(cluster -> !cluster.service().hasPods())
+                        .isPresent();
+        return neverAdded || (!data.isEmpty() && data.stream().allMatch(DataDirectory::hasNeverServed));
     }
 
     private static boolean runs(MemberEvidence member) {
@@ -209,6 +224,51 @@ final class SplitDetectors {
                 .map(SplitDetectors::separate)
                 .toList();
         return Optional.of(Problem.of(ClusterCondition.SPLIT, causes, repairs -> keepOneSide(repairs, sides)));
+    }
+
+    /**
+     * The members that answer are fewer than those that still have another cluster's data, and could form its quorum. Only the operator knows
+     * which history counts.
+     */
+    static Optional<Problem> outnumbered(ClusterEvidence evidence, ClusterState state) {
+        Map<Long, List<MemberEvidence>> clusters = evidence.members(MemberCondition.FOREIGN::equals).stream()
+                .filter(member -> !evidence.isRetired(member)
+                        && member.data()
+                                .filter(data -> !data.hasNeverServed()
+                                        && data.voters() > state.members().size())
+                                .isPresent())
+                .collect(Collectors.groupingBy(
+                        member -> member.data().orElseThrow().clusterId()));
+        return clusters.values().stream()
+                .filter(side -> side.size()
+                        >= Quorum.majorityOf(
+                                side.getFirst().data().orElseThrow().voters()))
+                .findFirst()
+                .map(side -> Problem.of(
+                        ClusterCondition.SPLIT,
+                        List.of(separate("%s have the data of a larger cluster than the one that responds"
+                                .formatted(String.join(", ", MemberEvidence.names(side))))),
+                        repairs -> chooseHistory(repairs, side)));
+    }
+
+    /** Members that run and require a login may be serving. */
+    private static RepairOptions chooseHistory(Repairs repairs, List<MemberEvidence> larger) {
+        MemberEvidence best = Collections.min(
+                larger, Comparator.comparing(member -> member.data().orElseThrow(), DataDirectory.BEST_FIRST));
+        boolean locked = best.hasProcess()
+                && best.data()
+                        .flatMap(DataDirectory::database)
+                        .filter(database -> database.cluster().authentication())
+                        .isPresent();
+        if (locked && !repairs.evidence().target().hasUser()) {
+            return repairs.logIn();
+        }
+        return RepairOptions.of(repairs.rebuild().continueFrom(best.name()).onlyIf(Precondition.Kind.RESET_BY_MISTAKE))
+                .or(larger.stream()
+                        .map(member -> repairs.members()
+                                .rebuildAhead(member.name())
+                                .onlyIf(Precondition.Kind.RESET_ON_PURPOSE))
+                        .toList());
     }
 
     /** The side that is usually kept may have started empty. If that is known, the data of the other side comes first. */

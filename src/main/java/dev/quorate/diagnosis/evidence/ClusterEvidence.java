@@ -191,7 +191,10 @@ public record ClusterEvidence(
 
     /** Why etcd refuses this user. Empty if too few members run, because no login works without a quorum. */
     public Optional<Failure> loginRefusal() {
-        return tooFewRun() ? Optional.empty() : client.refusal().or(client.serving()::refusal);
+        boolean alone = members.stream()
+                .anyMatch(member -> member.hasProcess()
+                        && member.data().filter(data -> data.voters() == 1).isPresent());
+        return tooFewRun() && !alone ? Optional.empty() : client.refusal().or(client.serving()::refusal);
     }
 
     /** Why Kubernetes does not let this user connect to the members. */

@@ -226,7 +226,9 @@ public record RosterRow(ClusterEvidence evidence, MemberEvidence member) {
                         .formatted(url, peerUrl().orElseThrow()));
         Stream<String> added = new AddedMembers(evidence)
                 .all().stream()
-                        .filter(this::isMeantBy)
+                        .filter(entry -> isMeantBy(entry)
+                                && !entry.peerUrls()
+                                        .contains(peerUrl().orElseThrow().text()))
                         .map(entry -> "probably it was added as %s, with the peer URL %s instead of %s"
                                 .formatted(
                                         entry.hexId(),

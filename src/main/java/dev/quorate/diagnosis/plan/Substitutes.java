@@ -69,7 +69,7 @@ public record Substitutes(Planner planner) {
     /** Whether root's login is missing, and the runtime does not know where the password is. */
     public boolean mayLogIn() {
         return evidence().client().serving().hashes().allRefused()
-                && evidence().target().options().stream().noneMatch(option -> option.startsWith(" --user"))
+                && !evidence().target().hasUser()
                 && evidence().site().runs().first(HostFact.Kind.ROOT_LOGIN).isEmpty();
     }
 

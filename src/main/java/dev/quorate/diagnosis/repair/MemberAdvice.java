@@ -118,7 +118,12 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                 && members.stream()
                         .anyMatch(member ->
                                 member.misconfigured() || member.findings().isEmpty());
-        if (!ours && rows.stream().noneMatch(row -> row.wrongSettings().isEmpty())) {
+        // 'cluster up' restarts no member after it has failed to start another.
+        boolean blocked = members.stream().anyMatch(MemberEvidence::hasProcess)
+                && evidence.quorum()
+                && !evidence.members(MemberCondition::needsData).isEmpty();
+        if ((!ours || blocked)
+                && rows.stream().noneMatch(row -> row.wrongSettings().isEmpty())) {
             return rows.stream().map(this::rewriteByHand).toList();
         }
         List<MemberEvidence> running = rows.stream()
@@ -410,16 +415,16 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
 
     /** The alternatives for members that only the cluster file still lists, as after {@code member remove}. */
     public RepairOptions shrink(List<MemberEvidence> broken) {
-        boolean possible = evidence.subject().unknown().isEmpty()
-                && evidence.site()
-                        .runs()
-                        .cluster()
-                        .filter(cluster -> MemberOwner.of(cluster)
-                                .refusal("cluster shrink")
-                                .isEmpty())
-                        .isPresent();
+        boolean possible = evidence.site()
+                .runs()
+                .cluster()
+                .filter(cluster ->
+                        MemberOwner.of(cluster).refusal("cluster shrink").isEmpty())
+                .isPresent();
         return broken.stream()
-                .filter(member -> possible && !member.listed() && !isLeaving(member))
+                .filter(member -> possible && !isLeaving(member))
+                .filter(member -> isStranger(member)
+                        || (!member.listed() && evidence.subject().unknown().isEmpty()))
                 .map(member -> List.of(member.name()))
                 .map(name -> RepairOptions.of(
                         repairs.step(Action.SHRINK_CLUSTER, name).onlyIf(Precondition.Kind.MEMBER_UNWANTED, name)))

@@ -89,6 +89,18 @@ public record Repairs(ClusterEvidence evidence, List<Repair> below) {
         return new SpaceAdvice(this, evidence);
     }
 
+    /** A cluster that was just found on its hosts has no context to log in to until it is adopted. */
+    public RepairOptions logIn() {
+        RepairOptions inContext = RepairOptions.of(step(Action.LOG_IN));
+        return evidence.hosts() && evidence.subject().unknown().isPresent()
+                ? RepairOptions.of(
+                                step(
+                                        Action.REPAIR_CONNECTION,
+                                        "authentication is enabled, so add --user root with its password, or a --cert whose common name is a user with the root role"))
+                        .or(inContext)
+                : inContext;
+    }
+
     /** The steps that let the failed checks succeed. */
     public List<Advice> checkAgain() {
         if (new EvidenceObservations(evidence)

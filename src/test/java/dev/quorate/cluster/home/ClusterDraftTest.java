@@ -361,4 +361,13 @@ class ClusterDraftTest {
     private KnownCluster running() {
         return KnownCluster.withoutDraft(directory.file(), new StateDirectory(home));
     }
+
+    @Test
+    void aHostThatAnIncompleteAdoptionHasReadIsNotComparedWithAGuess() {
+        directory.recordAdoption("prod", List.of("10.0.0.1"));
+
+        assertThat(running().spec().members())
+                .map(member -> running().unverified(member).isPresent())
+                .containsExactly(false, true);
+    }
 }

@@ -156,6 +156,15 @@ public final class BrokenCluster {
         return this;
     }
 
+    /** It has the data of another cluster, of three members. */
+    BrokenCluster ofLargerCluster() {
+        return unlisted(findings(
+                MemberFixtures.dataAt(members.size() + 1, 40, 50)
+                        .map(data -> new DataDirectory(log(CLUSTER + 1, 9, 99), data.database(), Optional.empty())),
+                "",
+                List.of()));
+    }
+
     BrokenCluster withFullDisk() {
         return dead(0, findings(data(2, 10, Optional.empty()), "", List.of()));
     }

@@ -404,6 +404,6 @@ class SettingAdviceTest {
                         .diagnosis()
                         .steps())
                 .extracting(Advice::action)
-                .containsExactly(Action.CORRECT_MEMBERS, Action.REPLACE_MEMBER);
+                .containsExactly(Action.CHANGE_SETTING, Action.REPLACE_MEMBER);
     }
 }

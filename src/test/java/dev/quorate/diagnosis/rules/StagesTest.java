@@ -9,6 +9,7 @@ import dev.quorate.diagnosis.detect.Problems;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
 import dev.quorate.diagnosis.plan.Planner;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import java.util.List;
 import java.util.Optional;
@@ -70,5 +71,20 @@ class StagesTest {
                 .diagnosis();
 
         assertThat(diagnosis.steps()).map(Advice::action).containsExactly(Action.START_MEMBERS, Action.REBUILD_MEMBER);
+    }
+
+    @Test
+    void aMajorityWithOtherDataIsNotRebuiltFromALoneMemberUnlessTheOperatorSaysSo() {
+        Diagnosis found = new BrokenCluster()
+                .serving()
+                .ofLargerCluster()
+                .ofLargerCluster()
+                .diagnosis();
+
+        assertThat(found.condition()).isEqualTo(ClusterCondition.SPLIT);
+        assertThat(found.advice())
+                .allMatch(Advice::conditional)
+                .map(Advice::action)
+                .startsWith(Action.FORCE_FROM_MEMBER);
     }
 }

@@ -10,6 +10,7 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.membership.MemberIdentity;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.StepState;
@@ -39,8 +40,14 @@ public enum OwnWrites {
         Optional<MemberState> member = state.members().stream()
                 .filter(each -> leaving.is(each.member()))
                 .findFirst();
-        if (this == DISCARD || member.isEmpty() || state.leaderRevision().isEmpty()) {
+        if (this == DISCARD || state.leaderRevision().isEmpty()) {
             return Optional.empty();
+        }
+        if (member.isEmpty()) {
+            return this == KEEP && leaving.managed().isPresent()
+                    ? ofLargerCluster(leaving.managed().get(), state, others)
+                            .map(lead -> lead.refusal(leaving, others.name()))
+                    : Optional.empty();
         }
         try (EtcdClient client = others.connect()) {
             if (member.get().healthy()) {
@@ -66,6 +73,24 @@ public enum OwnWrites {
                             .formatted(member.name(), own, majority),
                     remedy);
         }
+    }
+
+    /** A member that was reset and runs alone looks like the majority if the others are down or refuse this user. */
+    private static Optional<Lead> ofLargerCluster(Node unlisted, ClusterState state, RunningCluster others)
+            throws InterruptedException {
+        Optional<DataDirectory> data;
+        try {
+            data = OnDemandHost.unlessSpared(unlisted::readData);
+        } catch (OperatorException e) {
+            Tolerated.failure("read the data of " + unlisted.name(), e); // the step that moves the data refuses it
+            return Optional.empty();
+        }
+        Optional<Lead> lead = data.filter(found -> found.startable()
+                        && found.clusterId() != state.clusterId()
+                        && found.voters() > state.members().size())
+                .map(found -> new Lead(found.revision(), state.leaderRevision().orElseThrow()))
+                .filter(found -> found.own() > found.majority());
+        return lead.isEmpty() || others.exclusions().include(unlisted) ? Optional.empty() : lead;
     }
 
     /** Members with different leaders are separate clusters, whose revisions say nothing about each other. */

@@ -305,7 +305,7 @@ public record AdoptCommands(
         ClusterDirectory kept = new ClusterDirectory(stateDirectory.cluster(spec.name()));
         beginRevisionRecord(kept);
         JoinedMembers.keep(kept, spec);
-        ClusterFile.write(kept.adopted(), spec.name() + "\n", true);
+        kept.recordAdoption(spec.name(), adoption.read());
         if (adoption.complete()) {
             kept.recordAdoptionVerified();
         } else {

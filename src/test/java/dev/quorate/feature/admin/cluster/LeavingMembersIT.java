@@ -103,6 +103,29 @@ class LeavingMembersIT {
         assertThat(cluster.known().clusterDirectory().operations()).doesNotExist();
     }
 
+    @Test
+    @Order(3)
+    void aMemberIsNotRebuiltFromOneThatHasBegunAlone() throws Exception {
+        try (var client = new IndependentClient(cluster.settings())) {
+            client.put("kept", "1");
+            client.put("kept", "2");
+        }
+        stop("etcd1", "etcd2");
+        Node reset = node("etcd1");
+        Files.move(reset.data(), directory.resolve("lost"));
+        Path settings = reset.configuration().file();
+        Files.writeString(
+                settings,
+                Files.readString(settings)
+                        .replaceAll(",etcd[23]=[^,\"'\\s]+", "")
+                        .replace("existing", "new"));
+        start("etcd1");
+
+        assertThat(program().commandFails("recover member etcd2 lab --yes").errorText())
+                .containsPattern("etcd2 is at revision \\d+, but the majority is only at revision 1");
+        assertThat(node("etcd2").readData().orElseThrow().revision()).isGreaterThan(1);
+    }
+
     private static Program program() {
         return new Program(directory).findingEtcd();
     }

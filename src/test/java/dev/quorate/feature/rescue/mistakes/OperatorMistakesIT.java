@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OperatorMistakesIT {
 
     /** The seeds that are known to be repaired and honest. */
-    private static final long[] KNOWN = {1003, 1004, 1007};
+    private static final long[] KNOWN = {1003, 1004, 1005, 1007, 1008, 2003, 2014, 3004, 3011};
 
     private static final Path SCREENS = Path.of("target", "mistakes");
 
