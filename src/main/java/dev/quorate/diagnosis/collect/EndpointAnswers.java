@@ -50,9 +50,11 @@ record EndpointAnswers(
         }
         EtcdClient client = assessed.client().get();
         EtcdSettings.Timeouts timeouts = assessed.settings().timeouts();
-        try (var each = Pending.of(true, () -> each(client, timeouts, clock))) {
-            ProbeResult together = new MemberAliases(assessed.known().map(KnownCluster::spec))
-                    .addTo(ClusterProbe.forDiagnosis(client, timeouts));
+        var aliases = new MemberAliases(assessed.known().map(KnownCluster::spec));
+        try (var each = Pending.of(
+                true,
+                () -> each(client, timeouts, clock).stream().map(aliases::addTo).toList())) {
+            ProbeResult together = aliases.addTo(ClusterProbe.forDiagnosis(client, timeouts));
             if (!(together instanceof ClusterState state) || state.refusal().isPresent()) {
                 return withoutReadings(Optional.of(together), each.get(), start);
             }

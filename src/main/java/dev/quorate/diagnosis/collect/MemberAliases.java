@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.collect;
 
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
@@ -27,6 +28,22 @@ record MemberAliases(Optional<ClusterSpec> cluster) {
      */
     static boolean isNeeded(Member entry, List<Member> listed) {
         return isUnclear(entry, listed) && listed.stream().noneMatch(entry::isAnnouncedLike);
+    }
+
+    /** A member of another cluster may have a name that the cluster file lacks. Advice needs that of the member in whose place it runs. */
+    EndpointEvidence addTo(EndpointEvidence answer) {
+        Optional<String> placeOf = cluster
+                .filter(spec -> answer.cluster()
+                        .filter(own -> spec.member(own.member()).isEmpty())
+                        .isPresent())
+                .stream()
+                .flatMap(spec -> spec.members().stream()
+                        .filter(member -> new MemberUrls(spec)
+                                .forClients(member)
+                                .equals(answer.endpoint().text())))
+                .map(NodeSpec::name)
+                .findFirst();
+        return placeOf.map(answer::named).orElse(answer);
     }
 
     private static boolean isUnclear(Member entry, List<Member> listed) {

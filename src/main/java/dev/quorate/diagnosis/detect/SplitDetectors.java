@@ -128,7 +128,10 @@ final class SplitDetectors {
                                             evidence.conditionOf(member).canVote())
                                     .count()
                             >= majority;
-            return harmless ? Optional.empty() : Optional.of(fromOtherData(evidence, others, causes));
+            boolean split = alone.size() > 1 && new ClusterSides(evidence).all().size() > 1;
+            return Optional.of(fromOtherData(evidence, others, causes))
+                    .filter(_ -> !harmless)
+                    .map(found -> split ? found.named(ClusterCondition.SPLIT) : found);
         }
         // If it answers, that is a split. If other members need a repair too, the cluster is degraded in the usual way.
         boolean onlyFault = alone.stream().allMatch(member -> evidence.conditionOf(member) == MemberCondition.STOPPED)

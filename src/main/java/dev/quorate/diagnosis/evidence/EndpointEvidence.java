@@ -92,6 +92,21 @@ public record EndpointEvidence(Endpoint endpoint, Optional<Identity> cluster, Li
         }
     }
 
+    public EndpointEvidence named(String name) {
+        return new EndpointEvidence(
+                endpoint,
+                cluster.map(own -> new Identity(
+                        own.clusterId(),
+                        name,
+                        own.members(),
+                        own.learners(),
+                        own.learner(),
+                        own.leader(),
+                        own.revision(),
+                        own.listed())),
+                expired);
+    }
+
     public static EndpointEvidence of(EtcdClient client, Endpoint endpoint, Instant now) {
         Optional<Identity> cluster = identity(client, endpoint);
         return new EndpointEvidence(

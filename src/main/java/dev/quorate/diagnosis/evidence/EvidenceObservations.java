@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 public record EvidenceObservations(ClusterEvidence evidence) {
     private static final String ENDPOINTS_ONLY = "only the endpoints were queried; run recover for a full check";
 
-    private static final String OVER_SSH = "the members were asked only from their own hosts";
+    private static final String NOT_ASKED = "the members were not asked";
 
     public List<Observation> all() {
         List<Observation> all = new ArrayList<>(hashes());
@@ -109,7 +109,7 @@ public record EvidenceObservations(ClusterEvidence evidence) {
                             .filter(state -> state.votes().voters() == 1)
                             .isPresent()
                     ? "the cluster has only one voting member"
-                    : OVER_SSH;
+                    : NOT_ASKED;
             String reason = evidence.quorum() ? asked : absent;
             return Observation.skipped(Subject.DATA_HASHES, "", evidence.examined() ? reason : ENDPOINTS_ONLY);
         }
@@ -248,7 +248,7 @@ public record EvidenceObservations(ClusterEvidence evidence) {
         if (members.isEmpty()) {
             return Stream.of(Subject.READ, Subject.WATCH, Subject.BLOCKERS)
                     .filter(_ -> evidence.subject().unknown().isPresent())
-                    .map(subject -> Observation.skipped(subject, "", OVER_SSH))
+                    .map(subject -> Observation.skipped(subject, "", NOT_ASKED))
                     .toList();
         }
         boolean complete = members.stream()

@@ -2,14 +2,18 @@ package dev.quorate.diagnosis.collect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.HostReply;
+import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
 import dev.quorate.diagnosis.rules.MemberFixtures;
+import dev.quorate.model.spec.MemberUrls;
+import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.MemberState;
@@ -21,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +81,19 @@ class MemberMatchingTest {
         etcd.answering(FIRST, 1, 2, 100);
 
         assertThat(member("etcd1").listed()).isTrue();
+    }
+
+    @Test
+    void aMemberOfAnotherClusterIsCalledAfterTheOneInWhosePlaceItRuns() {
+        NodeSpec first = cluster.spec().members().getFirst();
+        var stray = new EndpointEvidence(
+                new Endpoint(new MemberUrls(cluster.spec()).forClients(first)),
+                Optional.of(new EndpointEvidence.Identity(7, "default", Set.of(1L), Set.of(), false, 1, 1)),
+                List.of());
+
+        assertThat(new MemberAliases(Optional.of(cluster.spec())).addTo(stray).cluster())
+                .map(EndpointEvidence.Identity::member)
+                .contains(first.name());
     }
 
     private static void isSilent(MemberState entry, long id) {
