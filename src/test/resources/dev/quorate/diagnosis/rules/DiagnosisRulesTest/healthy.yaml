@@ -10,7 +10,7 @@ diagnosis:
   id: healthy
   not_checked:
     - subject: data-hashes
-      reason: the members were asked only from their own hosts
+      reason: the members were not asked
     - subject: quota
       member: etcd1
       reason: no metrics were available
