@@ -8,6 +8,7 @@ import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.identity.ClusterRecord;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.SeparateRestore;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
@@ -118,20 +119,7 @@ final class SplitDetectors {
                 .toList();
         int majority = Quorum.majorityOf(joined.size());
         if (others.stream().filter(SplitDetectors::runs).count() < majority) {
-            // With another cluster ID or a removed member ID, it cannot disturb the others, so they only need to be
-            // started.
-            boolean harmless = alone.stream()
-                            .allMatch(member -> Set.of(MemberCondition.FOREIGN, MemberCondition.NOT_LISTED)
-                                    .contains(evidence.conditionOf(member)))
-                    && others.stream()
-                                    .filter(member ->
-                                            evidence.conditionOf(member).canVote())
-                                    .count()
-                            >= majority;
-            boolean split = alone.size() > 1 && new ClusterSides(evidence).all().size() > 1;
-            return Optional.of(fromOtherData(evidence, others, causes))
-                    .filter(_ -> !harmless)
-                    .map(found -> split ? found.named(ClusterCondition.SPLIT) : found);
+            return withoutMajority(evidence, alone, others, causes);
         }
         // If it answers, that is a split. If other members need a repair too, the cluster is degraded in the usual way.
         boolean onlyFault = alone.stream().allMatch(member -> evidence.conditionOf(member) == MemberCondition.STOPPED)
@@ -140,18 +128,33 @@ final class SplitDetectors {
         return onlyFault ? Optional.of(Problem.of(ClusterCondition.DEGRADED, causes, rebuild)) : Optional.empty();
     }
 
-    /** A static pod that has lost its data begins alone by itself, so for pods it is not enough that the others have none. */
+    /** With another cluster ID or a removed member ID, a member cannot disturb the others, so they may only need to be started. */
+    private static Optional<Problem> withoutMajority(
+            ClusterEvidence evidence, List<MemberEvidence> alone, List<MemberEvidence> others, List<Cause> causes) {
+        boolean harmless = alone.stream()
+                        .map(evidence::conditionOf)
+                        .allMatch(Set.of(MemberCondition.FOREIGN, MemberCondition.NOT_LISTED)::contains)
+                && others.stream()
+                                .map(evidence::conditionOf)
+                                .filter(MemberCondition::canVote)
+                                .count()
+                        >= Quorum.majorityOf(alone.size() + others.size());
+        if (harmless) {
+            return Optional.empty();
+        }
+        Problem found = fromOtherData(evidence, others, causes);
+        boolean split = alone.size() > 1 && new ClusterSides(evidence).all().size() > 1;
+        return Optional.of(split ? found.named(ClusterCondition.SPLIT) : found);
+    }
+
+    /** A static pod that has lost its data begins alone by itself, so where another system creates the members, it is not enough that the others have none. */
     private static boolean areFailedJoins(ClusterEvidence evidence, List<MemberEvidence> others) {
         List<DataDirectory> data =
                 others.stream().flatMap(member -> member.data().stream()).toList();
         boolean neverAdded = evidence.quorum()
                 && !others.isEmpty()
                 && others.stream().allMatch(member -> evidence.conditionOf(member) == MemberCondition.EMPTY)
-                && evidence.site()
-                        .runs()
-                        .cluster()
-                        .filter(cluster -> !cluster.service().hasPods())
-                        .isPresent();
+                && evidence.site().runs().allows(OwnerTask.CREATE);
         return neverAdded || (!data.isEmpty() && data.stream().allMatch(DataDirectory::hasNeverServed));
     }
 
