@@ -62,20 +62,30 @@ public record CheckCertificates(NodeLayout layout, Clock clock, List<NodeLayout>
             faults.addAll(missingNames(files));
             otherAuthority().ifPresent(faults::add);
         }
-        return faults.isEmpty()
-                ? StepState.done()
-                : StepState.blocked(String.join("; ", faults), remedy(layout.spec()));
+        if (faults.isEmpty()) {
+            return StepState.done();
+        }
+        // 'recover certificates' renews what a member has, and cannot set up a host.
+        Hint remedy = layout.host().files().exists(layout.spec().certificates().directory())
+                ? remedy(layout.spec())
+                : Hint.fix("import %s, so that Quorate can issue its certificates, or put them on the host"
+                                .formatted(imports(layout.spec())))
+                        .plus("; then ", Hint.repeat("run this command again"));
+        return StepState.blocked(String.join("; ", faults), remedy);
+    }
+
+    private static String imports(ClusterSpec spec) {
+        return spec.certificates().peerAuthority().isPresent()
+                ? "both CAs with 'pki import --cluster %s' (use --peer for the peer CA)".formatted(spec.name())
+                : "the CA with 'pki import --cluster %s'".formatted(spec.name());
     }
 
     /** The ways to get certificates for a cluster whose CA is not on this machine. */
     public static Hint remedy(ClusterSpec spec) {
-        String imports = spec.certificates().peerAuthority().isPresent()
-                ? "both CAs with 'pki import --cluster %s' (use --peer for the peer CA)".formatted(spec.name())
-                : "the CA with 'pki import --cluster %s'".formatted(spec.name());
         return Hint.fix(("install valid certificates on the host, or import %s and run 'recover certificates %s'; if"
                                 + " you do not have the CA key, run 'recover certificates %s --new-ca', which keeps existing"
                                 + " clients working")
-                        .formatted(imports, spec.name(), spec.name()))
+                        .formatted(imports(spec), spec.name(), spec.name()))
                 .plus("; then ", Hint.repeat("run this command again"));
     }
 

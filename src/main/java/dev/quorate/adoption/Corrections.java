@@ -2,6 +2,7 @@ package dev.quorate.adoption;
 
 import dev.quorate.adapter.etcd.PortState;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.cluster.start.Listeners;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.NodeSpec;
@@ -38,10 +39,29 @@ record Corrections(List<Roster.Row> rows, Function<NodeSpec, Host> hosts) {
         List<FoundPort> others = others(port);
         Optional<FoundPort> model =
                 others.stream().filter(other -> other.works(others(other))).findFirst();
-        if (port.works(others) || (model.isEmpty() && !others.isEmpty()) || isForwarded(port)) {
+        Optional<FoundUrl> dead = model.isPresent() ? dead(port, model.get()) : Optional.empty();
+        if ((port.works(others) && dead.isEmpty()) || (model.isEmpty() && !others.isEmpty()) || isForwarded(port)) {
             return Map.of();
         }
-        return port.corrections(others, model);
+        return port.corrections(others, model, dead);
+    }
+
+    /** An address that its host lacks may be translated, unless {@code model} needs no translation and has no route to it. */
+    private Optional<FoundUrl> dead(FoundPort port, FoundPort model) throws InterruptedException {
+        Optional<FoundUrl> url =
+                port.translated().filter(_ -> model.translated().isEmpty());
+        if (url.isEmpty()) {
+            return url;
+        }
+        String socket = "/dev/tcp/%s/%d"
+                .formatted(
+                        url.get().host().replaceAll("[\\[\\]]", ""),
+                        url.get().port().orElseThrow());
+        String error = hosts.apply(model.row().etcd().reached())
+                .run(ShellCommand.reads(
+                        "env", "LC_ALL=C", "timeout", "5", "bash", "-c", "exec 2>&1; : <\"$0\"", socket))
+                .text();
+        return url.filter(_ -> error.contains("No route to host"));
     }
 
     private List<FoundPort> others(FoundPort port) {

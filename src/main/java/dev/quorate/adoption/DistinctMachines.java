@@ -10,6 +10,7 @@ import dev.quorate.model.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Examines hosts whose members have the same name. They may be one machine under two addresses, or separate clusters. */
 final class DistinctMachines {
@@ -39,7 +40,11 @@ final class DistinctMachines {
     }
 
     private static void requireOneCluster(Installed first, Installed later, boolean sameMachine) {
-        boolean twins = Member.areTwins(first.listed(), later.listed()) || first.hasAlwaysBeenAlone();
+        // A member that was removed has only the others in its list.
+        boolean twins = first.hasAlwaysBeenAlone()
+                || (Member.areTwins(first.listed(), later.listed())
+                        && Stream.of(first, later)
+                                .allMatch(each -> each.hasIdOf(each.listed().getFirst())));
         if (!sameMachine && first.hasServed() && later.hasServed() && (twins || !first.sharesClusterWith(later))) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

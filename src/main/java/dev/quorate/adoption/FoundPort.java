@@ -118,11 +118,31 @@ record FoundPort(Kind kind, Roster.Row row) {
         if (rejected || !listening().stream().allMatch(this::canListen)) {
             return false;
         }
-        if (kind == Kind.PEERS && others.isEmpty() && row.etcd().listed().size() <= 1) {
+        if (kind == Kind.CLIENTS
+                && isClosed()
+                && !others.isEmpty()
+                && others.stream().noneMatch(FoundPort::isClosed)) {
+            return false;
+        }
+        boolean alone = row.etcd().hasServed()
+                ? row.etcd().listed().size() <= 1
+                : member().list(Setting.INITIAL_CLUSTER).size() <= 1;
+        if (kind == Kind.PEERS && others.isEmpty() && alone) {
             return true;
         }
         FoundUrl used = listed().orElse(advertised());
         return listensAt(used) && leadsHere(used, others) && used.mayBe(advertised());
+    }
+
+    private boolean isClosed() {
+        return listening().stream().allMatch(FoundUrl::loopback);
+    }
+
+    /** The URL that others use, if its host lacks that address and has another for this port. */
+    Optional<FoundUrl> translated() {
+        return Optional.of(listed().orElse(advertised()))
+                .filter(url -> isUnderstood() && url.isAddress() && !url.loopback() && !url.everywhere() && !isOwn(url))
+                .filter(_ -> ownAddress().isPresent());
     }
 
     /** Whether only its port or scheme is unusual, so that a proxy may serve the advertised URL. */
@@ -137,13 +157,13 @@ record FoundPort(Kind kind, Roster.Row row) {
      * The settings with which it would work; empty if the sources do not show them.
      *
      * @param model the same port of a row on which it works
+     * @param dead a URL that is known to lead nowhere
      */
-    Map<Setting, String> corrections(List<FoundPort> others, Optional<FoundPort> model) {
+    Map<Setting, String> corrections(List<FoundPort> others, Optional<FoundPort> model, Optional<FoundUrl> dead) {
         Optional<String> address = address(model);
-        boolean widens = listening().stream().allMatch(FoundUrl::loopback)
+        boolean widens = isClosed()
                 && address.filter(own -> !byDefault().at(own).loopback()).isPresent()
-                && model.filter(other -> !other.listening().stream().allMatch(FoundUrl::loopback))
-                        .isEmpty();
+                && model.filter(other -> !other.isClosed()).isEmpty();
         if (address.isEmpty() || (widens && kind == Kind.CLIENTS)) {
             return Map.of(); // it may be closed on purpose, and may have no authentication
         }
@@ -153,7 +173,7 @@ record FoundPort(Kind kind, Roster.Row row) {
         return Stream.concat(Stream.of(usual), sources())
                 .filter(url -> !url.everywhere() && url.loopback() == usual.loopback() && leadsHere(url, others))
                 .filter(url -> url.encrypted() ? hasCertificate() : !usual.encrypted())
-                .filter(url -> canListen(url) || listensAt(url))
+                .filter(url -> (canListen(url) || listensAt(url)) && !dead.equals(Optional.of(url)))
                 .max(Comparator.comparingLong(url -> votes(url, usual)))
                 .map(right -> settingsFor(right, address.get(), model))
                 .orElse(Map.of());
@@ -173,7 +193,10 @@ record FoundPort(Kind kind, Roster.Row row) {
     /** The address of its host for this port. That of the other port counts only where the members have one network for both. */
     private Optional<String> address(Optional<FoundPort> model) {
         Optional<String> own = ownAddress();
-        if (own.isEmpty() && kind == Kind.CLIENTS && sources().allMatch(FoundUrl::loopback)) {
+        if (own.isEmpty()
+                && kind == Kind.CLIENTS
+                && sources().allMatch(FoundUrl::loopback)
+                && model.stream().allMatch(FoundPort::isClosed)) {
             return Optional.of(advertised().host());
         }
         boolean oneNetwork = model.stream()

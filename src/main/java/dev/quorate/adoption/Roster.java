@@ -287,7 +287,7 @@ record Roster(List<Installed> found) {
                 .flatMap(entry -> entry.peerHosts().stream());
     }
 
-    /** Whether {@code other} has the data of a member, is meant to join, or runs the cluster that one of these hosts has left. */
+    /** Whether {@code other} has the data of a member, is meant to be one by the settings of both sides, or runs the cluster that one of these hosts has left. */
     boolean belongs(Installed other) {
         List<Member> listed = list().listed();
         boolean member = listed.stream().anyMatch(other::hasIdOf)
@@ -295,13 +295,15 @@ record Roster(List<Installed> found) {
         boolean awaited = found.stream().noneMatch(Installed::hasServed)
                 ? other.hasNoKeys()
                 : listed.stream().anyMatch(entry -> !entry.started() && other.isAt(entry));
-        boolean joins = awaited
-                && new Roster(List.of(other))
-                        .initialCluster()
-                        .anyMatch(peer -> found.stream().anyMatch(known -> known.isAt(peer)));
+        boolean namesFoundHost = new Roster(List.of(other))
+                .initialCluster()
+                .anyMatch(peer -> found.stream().anyMatch(known -> known.isAt(peer)));
         boolean left =
                 other.member().unit().process().isPresent() && found.stream().allMatch(other::claims);
-        return member || joins || left;
+        boolean meant = Stream.concat(found.stream(), Stream.of(other)).anyMatch(Installed::hasAlwaysBeenAlone)
+                && other.member().unit().process().isPresent()
+                && namesFoundHost;
+        return member || (awaited && namesFoundHost) || left || meant;
     }
 
     /** The members in {@code initial-cluster}. */

@@ -112,7 +112,7 @@ class RosterTest {
 
         assertThat(model.works(List.of(port))).isTrue();
         assertThat(port.works(List.of(model))).isFalse();
-        assertThat(port.corrections(List.of(model), Optional.of(model)))
+        assertThat(port.corrections(List.of(model), Optional.of(model), Optional.empty()))
                 .containsExactly(Map.entry(Setting.ofFlag(wrong).orElseThrow(), url(1)));
     }
 
@@ -121,8 +121,73 @@ class RosterTest {
         FoundPort port = port(FoundPort.Kind.CLIENTS, 1, "http://127.0.0.1:2379", "http://10.0.0.1:2379");
         FoundPort open = port(FoundPort.Kind.CLIENTS, 2, "http://10.0.0.2:2379", "http://10.0.0.2:2379");
 
-        assertThat(port.corrections(List.of(), Optional.empty())).isEmpty();
-        assertThat(port.corrections(List.of(open), Optional.of(open))).containsOnlyKeys(Setting.LISTEN_CLIENT_URLS);
+        assertThat(port.corrections(List.of(), Optional.empty(), Optional.empty()))
+                .isEmpty();
+        assertThat(port.corrections(List.of(open), Optional.of(open), Optional.empty()))
+                .containsOnlyKeys(Setting.LISTEN_CLIENT_URLS);
+    }
+
+    @Test
+    void theOnlyMemberThatIsClosedToClientsGetsItsAddress() {
+        FoundPort closed = both(1, url(1), "http://127.0.0.1:2379");
+        FoundPort open = both(2, url(2), "http://10.0.0.2:2379");
+
+        assertThat(closed.works(List.of(both(2, url(2), "http://127.0.0.1:2379"))))
+                .isTrue();
+        assertThat(closed.works(List.of(open))).isFalse();
+        assertThat(closed.corrections(List.of(open), Optional.of(open), Optional.empty()))
+                .containsEntry(Setting.ADVERTISE_CLIENT_URLS, "http://10.0.0.1:2379");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"No route to host, 10.0.0.1", "Connection refused, 10.0.0.99", "'', 10.0.0.99"})
+    void aForeignAddressIsReplacedOnlyIfNothingHasIt(String error, String advertised) throws Exception {
+        Roster.Row row = port(FoundPort.Kind.CLIENTS, 1, "http://10.0.0.1:2379", "http://10.0.0.99:2379")
+                .row();
+        var corrections = new Corrections(
+                List.of(row, both(2, url(2), "http://10.0.0.2:2379").row()),
+                node -> new FakeHost(node.address()).answeringBeginning("env", error));
+
+        assertThat(corrections.of(row).setting(Setting.ADVERTISE_CLIENT_URLS))
+                .contains("http://" + advertised + ":2379");
+    }
+
+    @Test
+    void aRemovedMemberWithTheNameOfTheLastOneIsNoSecondCluster() throws Exception {
+        Installed last = installed(1, "a", 0xc1, listed("a", "b"));
+        Member entry = last.listed().getFirst();
+        Member earlier = new Member(entry.id(), "a", entry.peerUrls(), List.of("http://127.0.0.1:2379"), false);
+        List<Installed> both =
+                List.of(listing(last, entry), listing(installed(2, "a", 0xc1, listed("a", "b")), earlier));
+
+        assertThat(DistinctMachines.of(
+                        both, node -> new FakeHost(node.address()).answeringBeginning("cat", node.address())))
+                .hasSize(2);
+    }
+
+    /** After the removal of another member. */
+    private static Installed listing(Installed etcd, Member only) {
+        var stored =
+                new StoredCluster(Optional.empty(), 9, 2, List.of(only), false, List.of(), Map.of(), List.of(), 1, 1);
+        var data = new StoredIdentity(
+                etcd.data().orElseThrow().memberId(),
+                0xc1,
+                Optional.of(new MemberDatabase(9, Optional.empty(), 20_000, stored)));
+        return new Installed(etcd.reached(), etcd.member(), etcd.version(), Optional.of(data), etcd.addresses());
+    }
+
+    /** The client port of a member whose peer port is at {@code peers}. */
+    private static FoundPort both(int number, String peers, String clients) {
+        List<Member> listed = listed("a", "b", "c");
+        NodeSettings urls = NodeSettings.NONE
+                .with(Setting.LISTEN_PEER_URLS, peers)
+                .with(Setting.INITIAL_ADVERTISE_PEER_URLS, peers)
+                .with(Setting.LISTEN_CLIENT_URLS, clients)
+                .with(Setting.ADVERTISE_CLIENT_URLS, clients);
+        Member entry = listed.get(number - 1);
+        return new FoundPort(
+                FoundPort.Kind.CLIENTS,
+                new Roster.Row(installed(number, entry.name(), 0xc1, listed, urls), Optional.of(entry)));
     }
 
     @Test

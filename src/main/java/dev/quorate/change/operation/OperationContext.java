@@ -16,6 +16,7 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.SavedConnection;
+import dev.quorate.cluster.node.MemberAliases;
 import dev.quorate.cluster.node.MemberMove;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.MemberRuntime;
@@ -196,7 +197,8 @@ public record OperationContext(
                 tools.polling(),
                 member -> LearnedRecord.excludes(cluster, nodes(reached), member),
                 this::currentNode,
-                this::rootLogin);
+                this::rootLogin,
+                new MemberAliases(Optional.of(spec())));
     }
 
     private Optional<Node> currentNode(String name) {

@@ -3,6 +3,7 @@ package dev.quorate.change.recovery;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.backup.snapshot.RestoreInput;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.PointInTime;
@@ -14,6 +15,7 @@ import dev.quorate.change.recovery.clients.ClientWarnings;
 import dev.quorate.change.recovery.clients.PresentState;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.store.StoredCluster;
@@ -96,11 +98,24 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
                 ? source.snapshot().file()
                 : source.snapshot().file().toAbsolutePath();
         recovery.survey(context, subject(), Optional.of(location), Optional.empty(), () -> first(context));
+        if (source.isEmpty() && !recovery.continues()) {
+            ParallelWork.onHosts(OperationContext.nodes(context.reached()), RestoreCluster::requireUnused);
+        }
         if (source.remote().isPresent() && recovery.record().first().isEmpty()) {
             // No member can start alone, so all must get the snapshot from this machine.
             source = source.remote().get().fetch().run();
             survey(context);
         }
+    }
+
+    private static Node requireUnused(Node node) throws InterruptedException {
+        if (node.readData().filter(data -> !data.hasNeverServed()).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "%s has the data of a cluster that has had a leader".formatted(node.name()),
+                    "omit --empty to keep that data, or run 'recover' to see the alternatives");
+        }
+        return node;
     }
 
     /** Nearby, copies of a local snapshot for all members are faster than their joins. */
@@ -184,11 +199,11 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
             return RecoveryOperation.super.summary(known, preview);
         }
         return recovery.summary(
-                PlanSummary.of("restore " + known.name(), Listed.SETUP)
+                PlanSummary.of(
+                                (source.isEmpty() ? "create %s again" : "restore %s").formatted(known.name()),
+                                Listed.SETUP)
                         .with(Topic.CHANGES, "all data is replaced by " + origin())
-                        .with(
-                                Topic.LOSES,
-                                recovery.loss(Loss.Kind.AFTER_SNAPSHOT).subject(known.name()))
+                        .with(Topic.LOSES, loss().subject(known.name()))
                         .with(Topic.WARNING, doubts()),
                 known.spec());
     }
@@ -202,12 +217,15 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
         }
         List<String> losses = new ArrayList<>();
         losses.add("all data of %s is replaced by %s; %s; the old data is moved aside on each host"
-                .formatted(
-                        name, origin(), recovery.loss(Loss.Kind.AFTER_SNAPSHOT).text(name)));
+                .formatted(name, origin(), loss().text(name)));
         losses.addAll(doubts());
         losses.addAll(recovery.warnings());
         losses.addAll(recovery.apiServersMeanwhile());
         return new Risk.Loss(String.join("; ", losses), name);
+    }
+
+    private Loss loss() {
+        return source.isEmpty() ? Loss.NONE : recovery.loss(Loss.Kind.AFTER_SNAPSHOT);
     }
 
     private String origin() {
@@ -236,7 +254,7 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
 
     @Override
     public void done(Invocation invocation, KnownCluster known, PlanReport report) {
-        recovery.end(invocation, known, source.snapshot(), true);
+        recovery.end(invocation, known, source.snapshot(), !source.isEmpty());
     }
 
     @Override

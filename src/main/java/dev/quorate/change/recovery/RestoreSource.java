@@ -19,6 +19,7 @@ import dev.quorate.base.time.PointInTime;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.format.changes.RebuiltSnapshot;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.TrailingDigest;
@@ -43,6 +44,8 @@ import java.util.Optional;
 public record RestoreSource(
         KnownCluster cluster, VerifiedSnapshot snapshot, Optional<String> origin, Optional<Remote> remote)
         implements AutoCloseable {
+
+    private static final String EMPTY = "empty.db";
     /**
      * @param member the one whose host reads the snapshot
      * @param fetch gets it to this machine instead
@@ -97,6 +100,23 @@ public record RestoreSource(
             }
             return new RestoreSource(cluster, snapshot, Optional.of(String.join("; ", parts)));
         }
+    }
+
+    /** A store without keys, for a cluster that has never formed. */
+    public static RestoreSource empty(KnownCluster cluster) {
+        Path file = directory(cluster).resolve(EMPTY);
+        try {
+            PrivateFiles.createDirectory(directory(cluster));
+            Files.deleteIfExists(file);
+            RebuiltSnapshot.writeEmpty(file);
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(file, e);
+        }
+        return new RestoreSource(cluster, VerifiedSnapshot.of(file), Optional.of("an empty store"));
+    }
+
+    boolean isEmpty() {
+        return snapshot.file().equals(directory(cluster).resolve(EMPTY));
     }
 
     private static RestoreSource ofSnapshot(

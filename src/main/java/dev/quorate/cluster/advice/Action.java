@@ -22,14 +22,8 @@ public enum Action {
             onEither("recover --dial-timeout {0} --command-timeout {0}"), "gives busy members more time to respond"),
     COMPARE_SLOWLY(
             onEither("recover --command-timeout {0}"), "gives the members more time to hash and compare their data"),
-    COMPARE_AS_ROOT(
-            inContext("recover --user root").onHosts(),
-            "authentication is enabled, so only root can compare the members' data"),
     DIAGNOSE_OVER_SSH(plain("recover{0}").onHosts(), "checks the hosts and their data over SSH"),
-    LOG_IN(inContext("recover --user root").onHosts(), "runs the diagnosis as root, and asks for the password"),
-    LOG_IN_TO_REPAIR(
-            inContext("recover --user root").onHosts(),
-            "asks for the password of root, and checks again whether '{0}' can run"),
+    LOG_IN(plain("recover{0} --user root").onHosts(), "asks for the password of root, and {1}"),
     EXPLAIN_CONTEXT(plain("context explain"), "shows where the endpoints come from"),
     CHECK_HOSTS(
             inContext("host facts"),
@@ -138,9 +132,7 @@ public enum Action {
             inContext("member update {member} --peer-urls {0}"), "corrects the peer URL in the member list; {loss}"),
     RESTART_MEMBER(onCluster("cluster restart").and(" --member {member}"), "restarts {members}; {loss}"),
     CONTROL_SERVICE(inContext("host exec --hosts {hosts} --sudo {0}").onHosts(), "{1}"),
-    START_OVER(
-            onCluster("cluster down"),
-            "stops the members, and moves their unused data aside, so that 'cluster up' can create the cluster"),
+
     SET_OPTION(
             onCluster("cluster up").and(" --option {0}"),
             "{1} in the cluster file, applies that file, and restarts the members one at a time; {loss}"),
@@ -266,6 +258,9 @@ public enum Action {
             onCluster("recover force-new-cluster").and("{0}"),
             "creates a new cluster from the data of {members}{1}; {loss}{2}"),
     FORCE_FROM_MEMBER(onCluster("recover force-new-cluster").and(" --from {member}{0}"), "{1}; {loss}"),
+    START_OVER(
+            onCluster("recover force-new-cluster").and(" --empty{0}"),
+            "corrects the members' settings, moves their unused data aside, and starts them as a new cluster"),
     RESTORE(onCluster("recover restore {0}").and("{1}"), "{loss}{2}"),
     RESTORE_OTHER(onCluster("recover restore FILE").and("{0}"), "{1}; {loss}"),
     RESTORE_ON_NEW_HOSTS(onCluster("recover restore {0}").and("{1}"), "restores the cluster on new hosts; {loss}{2}"),

@@ -7,6 +7,8 @@ import java.util.Set;
 public enum Automation {
     /** It is another diagnosis, which takes the place of the present one. */
     DIAGNOSIS,
+    /** The same, but it asks for a password, so it needs a terminal. */
+    LOGIN,
     /** Its action is declared routine, and it has no loss, precondition or side effect, so {@code --yes} confirms it. */
     UNATTENDED,
     /** Only a person at a terminal can confirm it. */
@@ -26,9 +28,6 @@ public enum Automation {
 
     /** These have a command, but it is of no use without a person. */
     private static final Set<Action> FOR_A_PERSON = EnumSet.of(
-            Action.LOG_IN,
-            Action.LOG_IN_TO_REPAIR,
-            Action.COMPARE_AS_ROOT,
             Action.EXPLAIN_CONTEXT,
             Action.CHECK_HOSTS,
             Action.READ_LOGS,
@@ -66,6 +65,9 @@ public enum Automation {
         Action action = step.action();
         if (step.isManual() || action.needsInput() || FOR_A_PERSON.contains(action)) {
             return MANUAL;
+        }
+        if (action == Action.LOG_IN) {
+            return LOGIN;
         }
         if (action.command().orElseThrow().isFreeText()) {
             return RECORDED;

@@ -21,6 +21,7 @@ public record Precondition(Kind kind, List<String> members) {
                 "Is the write-ahead log of {members} permanently lost?",
                 Action.MOUNT_LOG),
         MEMBER_GONE("{members} will never be started again", "Will {members} stay off permanently?", Action.START_ETCD),
+        JOIN_GIVEN_UP("{members} cannot be made to join now", "Go on without {members}?", null),
         MEMBER_WANTED("{members} should be in the cluster", "Should {members} be in the cluster?", null),
         MEMBER_UNWANTED("you no longer want {members} in the cluster", "Remove {members} from the cluster?", null),
         DATA_UNUSABLE(

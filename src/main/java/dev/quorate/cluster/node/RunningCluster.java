@@ -43,7 +43,8 @@ public record RunningCluster(
         Polling polling,
         Exclusions exclusions,
         Function<String, Optional<Node>> nodes,
-        Supplier<Optional<String>> rootLogin) {
+        Supplier<Optional<String>> rootLogin,
+        MemberAliases aliases) {
 
     private static final Set<Refusal> NOT_NOW = EnumSet.of(Refusal.MEMBERS_NOT_CONNECTED, Refusal.NO_MEMBER);
 
@@ -62,17 +63,25 @@ public record RunningCluster(
 
     /** A cluster whose records are not at hand. */
     public RunningCluster(String name, EtcdClientFactory clients, EtcdSettings settings, Polling polling) {
-        this(name, clients, settings, polling, _ -> false, _ -> Optional.empty(), Optional::empty);
+        this(
+                name,
+                clients,
+                settings,
+                polling,
+                _ -> false,
+                _ -> Optional.empty(),
+                Optional::empty,
+                new MemberAliases(Optional.empty()));
     }
 
     public RunningCluster with(Polling newPolling) {
-        return new RunningCluster(name, clients, settings, newPolling, exclusions, nodes, rootLogin);
+        return new RunningCluster(name, clients, settings, newPolling, exclusions, nodes, rootLogin, aliases);
     }
 
     /** The same cluster, reached at {@code endpoints} only. */
     public RunningCluster at(List<Endpoint> endpoints) {
         return new RunningCluster(
-                name, clients, settings.withEndpoints(endpoints), polling, exclusions, nodes, rootLogin);
+                name, clients, settings.withEndpoints(endpoints), polling, exclusions, nodes, rootLogin, aliases);
     }
 
     /** What to do if etcd has refused the login. All checks of a plan give this one remedy, so that advice has it once. */
@@ -225,7 +234,7 @@ public record RunningCluster(
     /** The current state of the cluster. */
     public ClusterState probe() throws InterruptedException {
         try (EtcdClient client = connect()) {
-            return probe(client);
+            return aliases.rename(probe(client));
         }
     }
 
@@ -240,7 +249,7 @@ public record RunningCluster(
     public Optional<ClusterState> tryProbe() throws InterruptedException {
         try (EtcdClient client = connect()) {
             return ClusterProbe.probe(client, PROBE_TIMEOUT) instanceof ClusterState state
-                    ? Optional.of(state)
+                    ? Optional.of(aliases.rename(state))
                     : Optional.empty();
         }
     }

@@ -26,6 +26,9 @@ public final class DatabaseChecks {
     /** A database grows by whole pages, so a short measurement supports a forecast of only so many times its length. */
     private static final int MAX_EXTRAPOLATION = 200;
 
+    /** How many times its own size a small write can take in the database. */
+    private static final int MAX_OVERHEAD = 20;
+
     private static final long WORTH_DEFRAGMENTING = 100L << 20;
 
     private static final long LARGE = 100L << 20;
@@ -77,11 +80,17 @@ public final class DatabaseChecks {
                         / Duration.between(entry.time(), cluster.time()).toSeconds());
     }
 
-    private static double growthPerSecond(MetricsPeriod period, double room) {
+    static double growthPerSecond(MetricsPeriod period, double room) {
         String inUse = "etcd_mvcc_db_total_size_in_use_in_bytes";
         double grown = period.after().value(inUse).orElse(0.0)
                 - period.before().value(inUse).orElse(0.0);
-        return grown * MAX_EXTRAPOLATION < room ? 0 : grown / (period.length().toMillis() / 1e3);
+        // The pages in use also jump without writes, as after a start.
+        String puts = "etcd_debugging_mvcc_total_put_size_in_bytes";
+        boolean unwritten =
+                period.after().value(puts).isPresent() && period.rise(puts, _ -> true) * MAX_OVERHEAD < grown;
+        return grown * MAX_EXTRAPOLATION < room || unwritten
+                ? 0
+                : grown / (period.length().toMillis() / 1e3);
     }
 
     /** Finds large databases that are mostly free pages (alert {@code etcdDatabaseHighFragmentationRatio}). */

@@ -7,6 +7,7 @@ import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.MemberAliases;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.LastWrite;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
@@ -18,6 +19,7 @@ import dev.quorate.diagnosis.load.LoadEvidence;
 import dev.quorate.diagnosis.load.PathTrial;
 import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.diagnosis.settings.SettingComparison;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
 import dev.quorate.session.health.ClusterProbe;
@@ -50,11 +52,13 @@ record EndpointAnswers(
         }
         EtcdClient client = assessed.client().get();
         EtcdSettings.Timeouts timeouts = assessed.settings().timeouts();
-        var aliases = new MemberAliases(assessed.known().map(KnownCluster::spec));
+        Optional<ClusterSpec> spec = assessed.known().map(KnownCluster::spec);
         try (var each = Pending.of(
                 true,
-                () -> each(client, timeouts, clock).stream().map(aliases::addTo).toList())) {
-            ProbeResult together = aliases.addTo(ClusterProbe.forDiagnosis(client, timeouts));
+                () -> each(client, timeouts, clock).stream()
+                        .map(answer -> spec.map(answer::namedAsIn).orElse(answer))
+                        .toList())) {
+            ProbeResult together = new MemberAliases(spec).addTo(ClusterProbe.forDiagnosis(client, timeouts));
             if (!(together instanceof ClusterState state) || state.refusal().isPresent()) {
                 return withoutReadings(Optional.of(together), each.get(), start);
             }

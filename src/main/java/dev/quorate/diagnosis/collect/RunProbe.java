@@ -19,6 +19,7 @@ import dev.quorate.cluster.start.StorageProblem;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.RunEvidence;
+import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.model.nodeconfig.MemberTexts;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;
@@ -146,7 +147,13 @@ record RunProbe(Clock clock, Clock working, MissingDisks missingDisks) {
             List<MemberEvidence> members,
             List<NodeLayout> answering)
             throws InterruptedException {
-        long revision = endpoints.state().flatMap(ClusterState::leaderRevision).orElse(1L);
+        long revision = endpoints
+                .state()
+                .flatMap(ClusterState::leaderRevision)
+                .orElse(members.stream()
+                        .flatMap(member -> member.data().stream())
+                        .mapToLong(DataDirectory::highestRevision)
+                        .reduce(1, Math::max));
         List<String> empty = MemberEvidence.names(members.stream()
                 .filter(member -> member.findings().isPresent()
                         && member.data()

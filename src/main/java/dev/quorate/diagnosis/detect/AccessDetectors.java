@@ -28,12 +28,20 @@ final class AccessDetectors {
                 .map(refusal -> Problem.of(
                         ClusterCondition.LOCKED_OUT,
                         List.of(Cause.fact(Cause.Kind.LOGIN_REFUSED, refusal.what())),
-                        repairs -> evidence.site()
-                                .runs()
-                                .first(HostFact.Kind.ROOT_LOGIN)
-                                .map(login -> RepairOptions.of(repairs.step(Action.REPAIR_CONNECTION, login.remedy())))
-                                .orElse(repairs.logIn())
+                        repairs -> RepairOptions.of(logIn(repairs))
                                 .or(repairs.step(Action.RESET_PASSWORD).onlyIf(Precondition.Kind.PASSWORD_LOST))));
+    }
+
+    private static Advice logIn(Repairs repairs) {
+        Optional<String> byHand = repairs.evidence()
+                .site()
+                .runs()
+                .first(HostFact.Kind.ROOT_LOGIN)
+                .map(HostFact::remedy)
+                .or(() -> Optional.of("log in with the right password, as a user with the root role")
+                        .filter(_ -> repairs.evidence().target().hasUser()));
+        return byHand.map(how -> repairs.step(Action.REPAIR_CONNECTION, how))
+                .orElseGet(() -> repairs.logIn("checks the cluster as root"));
     }
 
     /** That Quorate may not look says nothing about the cluster. */

@@ -12,6 +12,7 @@ import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.UnformedCluster;
+import dev.quorate.diagnosis.repair.RebuildAdvice;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
@@ -38,8 +39,10 @@ final class FirstStartDetector {
     private static RepairOptions repair(Repairs repairs) {
         ClusterEvidence evidence = repairs.evidence();
         Optional<String> byHand = hostFault(evidence);
-        if (byHand.isEmpty() && evidence.site().runs().allows(OwnerTask.REMOVE)) {
-            return RepairOptions.of(repairs.step(Action.START_OVER).onlyIf(Precondition.Kind.NEVER_USED))
+        if (byHand.isEmpty() && evidence.site().runs().allows(OwnerTask.CONFIGURE)) {
+            return RepairOptions.of(
+                            repairs.step(Action.START_OVER, RebuildAdvice.without(evidence.having(HostFact.Kind.RESET)))
+                                    .onlyIf(Precondition.Kind.NEVER_USED))
                     .or(repairs.rebuild().otherData().mapSteps(step -> step.onlyIf(Precondition.Kind.USED_BEFORE)));
         }
         String remedy = byHand.map(fix -> fix + ", and start etcd on all hosts at the same time")
@@ -51,10 +54,7 @@ final class FirstStartDetector {
 
     /** The remedy for an error that the right names and URLs would not cure. */
     private static Optional<String> hostFault(ClusterEvidence evidence) {
-        List<String> bare = evidence.names(member -> member.has(HostFact.Kind.RESET));
-        if (!bare.isEmpty()) {
-            return Optional.of("install etcd and its settings on " + String.join(", ", bare));
-        }
+
         if (!evidence.having(HostFact.Kind.ADDRESS).isEmpty()) {
             return Optional.of(
                     "put each host's own address or 0.0.0.0 in its listen URLs, and the address at which others reach it in its advertised URLs and in initial-cluster");

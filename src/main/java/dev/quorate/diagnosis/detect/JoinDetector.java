@@ -3,11 +3,12 @@ package dev.quorate.diagnosis.detect;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
+import dev.quorate.cluster.advice.Precondition;
+import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.AddedMembers;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
-import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
 import java.util.List;
@@ -38,12 +39,16 @@ final class JoinDetector {
                                 .map(fact -> Cause.fact(Cause.Kind.UNSTARTED, member.hexId(), fact.what()))
                                 .stream())
                 .toList();
+        List<String> ids = added.stream().map(Member::hexId).toList();
         return Optional.of(Problem.of(
                 causes,
-                Repair.of(repairs -> added.stream()
+                repairs -> RepairOptions.of(added.stream()
                                 .map(member -> start(repairs, members, member))
                                 .toList())
-                        .preferred()));
+                        .orElse(repairs.next()
+                                .mapSteps(step -> step.action().replacesAllData()
+                                        ? step.onlyIf(Precondition.Kind.JOIN_GIVEN_UP, ids)
+                                        : step))));
     }
 
     private static Advice start(Repairs repairs, AddedMembers members, Member added) {

@@ -2,15 +2,15 @@ package dev.quorate.diagnosis.detect;
 
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.advice.Action;
+import dev.quorate.cluster.advice.Advice;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.RosterRow;
 import dev.quorate.diagnosis.repair.Repair;
+import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.session.health.MemberState;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Detects members whose names do not identify them. etcd accepts that, but no plan may restart or remove such a member by its name. */
@@ -20,25 +20,29 @@ final class NameDetector {
 
     /** A new name needs a restart, which waits until all members serve, because it could cost the quorum. */
     static Optional<Problem> unusable(ClusterEvidence evidence) {
-        List<Cause> causes = new ArrayList<>();
-        Map<String, String> remedies = new LinkedHashMap<>();
-        evidence.state().ifPresent(state -> {
-            for (MemberState member : state.members()) {
-                if (member.alias().isEmpty()
-                        || member.alias().equals(member.member().name())
-                        || state.isOverwritten(member)) {
-                    continue;
-                }
-                causes.add(Cause.fact(Cause.Kind.SETTING, member.name(), described(member.member(), state.listed())));
-                if (state.allServe() && remedies.isEmpty()) {
-                    remedies.put(member.name(), remedy(member));
-                }
-            }
-        });
+        List<RosterRow> rows =
+                RosterRow.all(evidence).filter(RosterRow::isMisnamed).toList();
         return Problem.ifAny(
                 ClusterCondition.AT_RISK,
-                causes,
-                remedies.isEmpty() ? Repair.NONE : Repair.each(Action.CHANGE_SETTING, remedies));
+                rows.stream()
+                        .map(row -> row.member().state().orElseThrow())
+                        .map(own -> Cause.fact(
+                                Cause.Kind.SETTING,
+                                own.name(),
+                                described(
+                                        own.member(),
+                                        evidence.state().orElseThrow().listed())))
+                        .toList(),
+                evidence.allServe() ? Repair.of(repairs -> rename(repairs, rows.getFirst())) : Repair.NONE);
+    }
+
+    private static List<Advice> rename(Repairs repairs, RosterRow row) {
+        return repairs.mayConfigure() && !row.wrongSettings().isEmpty()
+                ? repairs.members().correct(List.of(row.member()))
+                : List.of(repairs.step(
+                        Action.CHANGE_SETTING,
+                        List.of(row.member().name()),
+                        remedy(row.member().state().orElseThrow())));
     }
 
     private static String described(Member entry, List<Member> listed) {

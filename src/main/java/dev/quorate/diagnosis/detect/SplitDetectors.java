@@ -267,7 +267,7 @@ final class SplitDetectors {
                         .filter(database -> database.cluster().authentication())
                         .isPresent();
         if (locked && !repairs.evidence().target().hasUser()) {
-            return repairs.logIn();
+            return RepairOptions.of(repairs.logIn("asks the members that require a login"));
         }
         return RepairOptions.of(repairs.rebuild().continueFrom(best.name()).onlyIf(Precondition.Kind.RESET_BY_MISTAKE))
                 .or(larger.stream()

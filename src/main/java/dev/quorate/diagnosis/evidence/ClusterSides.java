@@ -71,6 +71,7 @@ public record ClusterSides(ClusterEvidence evidence) {
         }
         return sides.stream()
                 .sorted(Comparator.comparing((Side side) -> !isRecovered(side, sides))
+                        .thenComparing(side -> !hasMostMembers(side))
                         .thenComparing(KEPT_FIRST))
                 .toList();
     }
@@ -85,6 +86,17 @@ public record ClusterSides(ClusterEvidence evidence) {
                         .filter(other -> !other.equals(side))
                         .allMatch(other -> evidence.site().history().outsiders().containsAll(other.names())
                                 || side.revision() - other.revision() > ClusterRecord.RAISED);
+    }
+
+    /** A member that runs alone has a quorum too, and the others may be slow to answer. Their data shows where they belong. */
+    private boolean hasMostMembers(Side side) {
+        long id = side.members().getFirst().clusterId();
+        List<String> own = evidence.names(member -> side.names().contains(member.name())
+                || member.data()
+                        .filter(data -> data.startable() && data.clusterId() == id)
+                        .isPresent());
+        return evidence.hosts()
+                && own.size() >= Quorum.majorityOf(evidence.members().size());
     }
 
     private Stream<Identity> answering() {

@@ -8,6 +8,8 @@ import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberUrls;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -92,7 +94,18 @@ public record EndpointEvidence(Endpoint endpoint, Optional<Identity> cluster, Li
         }
     }
 
-    public EndpointEvidence named(String name) {
+    /** A member of another cluster may have a name that {@code spec} lacks. Advice needs that of the member in whose place it runs. */
+    public EndpointEvidence namedAsIn(ClusterSpec spec) {
+        return spec.members().stream()
+                .filter(_ -> cluster.filter(own -> spec.member(own.member()).isEmpty())
+                        .isPresent())
+                .filter(member -> new MemberUrls(spec).forClients(member).equals(endpoint.text()))
+                .findFirst()
+                .map(member -> named(member.name()))
+                .orElse(this);
+    }
+
+    private EndpointEvidence named(String name) {
         return new EndpointEvidence(
                 endpoint,
                 cluster.map(own -> new Identity(

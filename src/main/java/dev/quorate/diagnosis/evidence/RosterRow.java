@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Compares the URLs of one member, in its settings and in the member list, with those that the cluster file or the adoption has for it. */
+/** Compares the name and the URLs of one member, in its settings and in the member list, with those that the cluster file or the adoption has for it. */
 public record RosterRow(ClusterEvidence evidence, MemberEvidence member) {
 
     private static final List<Setting> URLS = List.of(
@@ -64,8 +64,29 @@ public record RosterRow(ClusterEvidence evidence, MemberEvidence member) {
                 && evidence.site().history().moved().isEmpty();
     }
 
-    /** None if all members have moved their client ports by themselves, because the file is then the likelier mistake. */
     public List<SettingEntry> wrongSettings() {
+        return Stream.concat(wrongName().stream(), wrongUrls().stream()).toList();
+    }
+
+    /** Another name may be intended, unless it does not identify the member. */
+    private Optional<SettingEntry> wrongName() {
+        return evidence.settings()
+                .effective(member.name(), Setting.NAME)
+                .filter(entry ->
+                        isMisnamed() && isComparable() && wanted().isPresent() && !entry.sameValue(member.name()));
+    }
+
+    /** Whether the name in its entry is shared or unusable. */
+    public boolean isMisnamed() {
+        return member.state()
+                .filter(own -> !own.alias().isEmpty()
+                        && !own.alias().equals(own.member().name()))
+                .filter(own -> !evidence.state().orElseThrow().isOverwritten(own))
+                .isPresent();
+    }
+
+    /** None if all members have moved their client ports by themselves, because the file is then the likelier mistake. */
+    private List<SettingEntry> wrongUrls() {
         return isComparable() && !all(evidence).allMatch(RosterRow::hasMovedClients)
                 ? evidence.settings()
                         .of(member.name())
@@ -184,7 +205,7 @@ public record RosterRow(ClusterEvidence evidence, MemberEvidence member) {
             case STOPPED -> !member.is(ServiceStatus.State.STOPPED);
             default -> condition.canVote();
         };
-        return fails && (!wrongSettings().isEmpty() || wrongEntry().isPresent());
+        return fails && (!wrongUrls().isEmpty() || wrongEntry().isPresent());
     }
 
     /** A member can serve through the connections that it opens itself. A wrong scheme lets a connection succeed. */
@@ -197,7 +218,7 @@ public record RosterRow(ClusterEvidence evidence, MemberEvidence member) {
                         .filter(listed -> listed.startsWith("https:")
                                 != peerUrl().orElseThrow().secure())
                         .isPresent()
-                || wrongSettings().stream()
+                || wrongUrls().stream()
                         .anyMatch(entry -> entry.setting().startsWith("listen-") && hasOtherScheme(entry));
     }
 
@@ -218,7 +239,7 @@ public record RosterRow(ClusterEvidence evidence, MemberEvidence member) {
 
     /** What is wrong, with the right values. */
     public List<Cause> causes() {
-        Stream<String> settings = wrongSettings().stream()
+        Stream<String> settings = wrongUrls().stream()
                 .map(entry ->
                         "its %s is %s, but should be %s".formatted(entry.setting(), entry.text(), rightValue(entry)));
         Stream<String> listed = wrongEntry().stream()

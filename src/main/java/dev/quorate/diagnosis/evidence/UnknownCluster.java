@@ -138,6 +138,11 @@ public record UnknownCluster(
         return hosts.isEmpty() ? flags : " --hosts " + Quoting.of(String.join(",", hosts)) + flags;
     }
 
+    /** Those of {@link #reach} that {@code recover} has. */
+    public String forDiagnosis() {
+        return reach().replaceFirst(" --(copy-certificate|force)$", "");
+    }
+
     /** Why the settings of {@code member} are only assumed; empty if they were read. */
     public Optional<Failure> whyAssumed(NodeSpec member) {
         return Optional.ofNullable(uninspected.get(member.sshHost()));

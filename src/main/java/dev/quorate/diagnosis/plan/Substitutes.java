@@ -76,7 +76,8 @@ public record Substitutes(Planner planner) {
     /** Like {@link #enabling}. A later dry run shows whether anything but the login is missing. */
     public Advice logIn(Advice refused) {
         return repairs()
-                .step(Action.LOG_IN_TO_REPAIR, refused.members(), refused.command())
+                .logIn("checks again whether '%s' can run".formatted(refused.command()))
+                .about(refused.members())
                 .losing(refused.loss())
                 .onlyIfAlso(refused);
     }

@@ -118,6 +118,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                 && members.stream()
                         .anyMatch(member ->
                                 member.misconfigured() || member.findings().isEmpty());
+
         // 'cluster up' restarts no member after it has failed to start another.
         boolean blocked = members.stream().anyMatch(MemberEvidence::hasProcess)
                 && evidence.quorum()
@@ -127,7 +128,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
             return rows.stream().map(this::rewriteByHand).toList();
         }
         List<MemberEvidence> running = rows.stream()
-                .filter(RosterRow::isMisplaced)
+                .filter(row -> row.isMisplaced() || row.isMisnamed())
                 .map(RosterRow::member)
                 .filter(member -> member.hasProcess()
                         && !member.keepsFailing()

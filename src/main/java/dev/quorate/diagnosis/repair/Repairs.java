@@ -11,6 +11,7 @@ import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.UnknownCluster;
 import dev.quorate.diagnosis.load.PathTrial;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.model.nodeconfig.Setting;
@@ -89,16 +90,14 @@ public record Repairs(ClusterEvidence evidence, List<Repair> below) {
         return new SpaceAdvice(this, evidence);
     }
 
-    /** A cluster that was just found on its hosts has no context to log in to until it is adopted. */
-    public RepairOptions logIn() {
-        RepairOptions inContext = RepairOptions.of(step(Action.LOG_IN));
-        return evidence.hosts() && evidence.subject().unknown().isPresent()
-                ? RepairOptions.of(
-                                step(
-                                        Action.REPAIR_CONNECTION,
-                                        "authentication is enabled, so add --user root with its password, or a --cert whose common name is a user with the root role"))
-                        .or(inContext)
-                : inContext;
+    /** A cluster that was just found on its hosts has no context, so it is found again. */
+    public Advice logIn(String purpose) {
+        String cluster = evidence.subject()
+                .unknown()
+                .filter(_ -> evidence.hosts() && !evidence.target().isOutdated())
+                .map(UnknownCluster::forDiagnosis)
+                .orElse(evidence.target().context());
+        return step(Action.LOG_IN, cluster, purpose);
     }
 
     /** The steps that let the failed checks succeed. */
@@ -133,7 +132,9 @@ public record Repairs(ClusterEvidence evidence, List<Repair> below) {
             return List.of(step(Action.COMPARE_SLOWLY, HASH_TIMEOUT.toMinutes() + "m"));
         }
         return List.of(
-                step(evidence.client().serving().hashes().allRefused() ? Action.COMPARE_AS_ROOT : Action.DIAGNOSE));
+                evidence.client().serving().hashes().allRefused()
+                        ? logIn("compares the members' data, which only root may do")
+                        : step(Action.DIAGNOSE));
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.BoltWriter;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.Slice;
+import dev.quorate.format.salvage.BucketDirectory;
 import dev.quorate.format.store.StoredKeys;
 import dev.quorate.format.store.StoredMessage;
 import dev.quorate.kernel.output.ProtobufMessage;
@@ -223,5 +224,16 @@ public final class RebuiltSnapshot {
                 throw new UncheckedIOException(e);
             }
         }
+    }
+
+    /** Writes the snapshot of a store that has never been written to. */
+    public static void writeEmpty(Path target) throws IOException {
+        try (BoltWriter writer = new BoltWriter(PrivateFiles.open(target))) {
+            for (String name : BucketDirectory.NAMES) {
+                writer.bucket(Bytes.of(name).unsafeArray()).end();
+            }
+            writer.finish();
+        }
+        appendDigest(target);
     }
 }

@@ -22,9 +22,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** One version of the root of a database, with the contents of all buckets but the keys. Each commit writes a new one. */
-final class BucketDirectory {
+public final class BucketDirectory {
     /** The buckets of every database, in order. */
-    static final List<String> NAMES = List.of(
+    public static final List<String> NAMES = List.of(
             "alarm", "auth", "authRoles", "authUsers", "cluster", "key", "lease", "members", "members_removed", "meta");
 
     private static final int MAX_DEPTH = 8;

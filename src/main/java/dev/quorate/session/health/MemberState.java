@@ -41,6 +41,11 @@ public record MemberState(
         return new MemberState(member, endpoint, status, failure, latency, role, alias);
     }
 
+    /** As if the member list had {@code name} for it. */
+    public MemberState named(String name) {
+        return new MemberState(member.withName(name), endpoint, status, failure, latency, raft, alias);
+    }
+
     public MemberState withAlias(String name) {
         return new MemberState(member, endpoint, status, failure, latency, raft, name);
     }

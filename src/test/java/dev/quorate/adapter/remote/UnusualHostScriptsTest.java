@@ -126,7 +126,11 @@ class UnusualHostScriptsTest {
         install("etcd_writing", "echo 7");
         install("sockets_beside", """
             echo '0 0 127.0.0.1:2379 127.0.0.1:40000 users:(("etcd",pid=7,fd=9))'
-            echo '0 0 127.0.0.1:40000 127.0.0.1:2379 users:(("patroni",pid=8,fd=9))'
+            echo '0 0 127.0.0.1:40000 127.0.0.1:2379 users:(("patroni",pid=1,fd=9))'
+                echo '0 0 127.0.0.1:2379 127.0.0.1:40004 users:(("etcd",pid=7,fd=13))'
+                echo '0 0 127.0.0.1:40004 127.0.0.1:2379 users:(("sshd-session",pid=2,fd=9))'
+                echo '0 0 127.0.0.1:2379 127.0.0.1:40006 users:(("etcd",pid=7,fd=14))'
+                echo '0 0 127.0.0.1:40006 127.0.0.1:2379 users:(("cat",pid=99999999,fd=0))'
             echo '0 0 127.0.0.1:40000 127.0.0.1:5432 users:(("psql",pid=9,fd=9))'
             echo '0 0 127.0.0.1:40000 127.0.0.2:2380 users:(("etcd",pid=7,fd=10))'
             echo '0 0 [::ffff:127.0.0.1]:2379 [::ffff:127.0.0.1]:40002 users:(("etcd",pid=7,fd=11))'

@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.HostReply;
+import dev.quorate.cluster.node.MemberAliases;
 import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -91,7 +92,7 @@ class MemberMatchingTest {
                 Optional.of(new EndpointEvidence.Identity(7, "default", Set.of(1L), Set.of(), false, 1, 1)),
                 List.of());
 
-        assertThat(new MemberAliases(Optional.of(cluster.spec())).addTo(stray).cluster())
+        assertThat(stray.namedAsIn(cluster.spec()).cluster())
                 .map(EndpointEvidence.Identity::member)
                 .contains(first.name());
     }

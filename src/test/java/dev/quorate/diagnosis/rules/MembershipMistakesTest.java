@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.AdviceTarget;
+import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceSubject;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
@@ -72,6 +73,11 @@ class MembershipMistakesTest {
 
         assertThat(found.condition()).isEqualTo(ClusterCondition.QUORUM_LOST);
         assertThat(found.reasons()).anyMatch(text -> text.contains("http://b:2380 and never started"));
+        assertThat(found.advice())
+                .filteredOn(step -> step.action() == Action.FORCE_NEW_CLUSTER)
+                .singleElement()
+                .satisfies(step -> assertThat(step.assumes(Precondition.Kind.JOIN_GIVEN_UP))
+                        .containsExactly("2"));
     }
 
     private static Diagnosis diagnose(ClusterEvidence all, EvidenceSubject subject, List<MemberEvidence> members) {

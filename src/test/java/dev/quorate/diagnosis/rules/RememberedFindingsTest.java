@@ -91,7 +91,7 @@ class RememberedFindingsTest {
 
         assertThat(recover(three().with(none)).steps())
                 .extracting(Advice::action)
-                .containsExactly(Action.COMPARE_AS_ROOT);
+                .containsExactly(Action.LOG_IN);
         assertThat(recover(three().with(some)).steps())
                 .extracting(Advice::action)
                 .containsExactly(Action.DIAGNOSE);

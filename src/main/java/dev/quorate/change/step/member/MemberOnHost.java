@@ -156,7 +156,10 @@ public record MemberOnHost(NodeLayout layout) {
             return Optional.empty();
         }
         long revision = data.orElseThrow().revision();
-        if (name.equals(Optional.of(own.get().name()))) {
+        boolean shared = own.get()
+                .sharesName(
+                        data.orElseThrow().database().orElseThrow().cluster().members());
+        if (name.equals(Optional.of(own.get().name())) && !shared) {
             String remedy = layout.runtime().site().toKeepName("to keep that name, " + update());
             return Optional.of(new Difference(
                     new StepState.Blocked(identity("name", name.get(), layout.name(), revision), remedy),

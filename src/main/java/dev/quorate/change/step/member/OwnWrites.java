@@ -10,7 +10,6 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.membership.MemberIdentity;
-import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.StepState;
@@ -43,18 +42,12 @@ public enum OwnWrites {
         if (this == DISCARD || state.leaderRevision().isEmpty()) {
             return Optional.empty();
         }
-        if (member.isEmpty()) {
-            return this == KEEP && leaving.managed().isPresent()
-                    ? ofLargerCluster(leaving.managed().get(), state, others)
-                            .map(lead -> lead.refusal(leaving, others.name()))
-                    : Optional.empty();
-        }
         try (EtcdClient client = others.connect()) {
-            if (member.get().healthy()) {
+            if (member.filter(MemberState::healthy).isPresent()) {
                 return ofServing(member.get(), state, client).map(lead -> lead.refusal(leaving, others.name()));
             }
             return this == KEEP && leaving.managed().isPresent()
-                    ? refusalOfFiles(leaving, state, client, others.name())
+                    ? refusalOfFiles(leaving, member.isPresent(), state, client, others)
                     : Optional.empty();
         }
     }
@@ -73,24 +66,6 @@ public enum OwnWrites {
                             .formatted(member.name(), own, majority),
                     remedy);
         }
-    }
-
-    /** A member that was reset and runs alone looks like the majority if the others are down or refuse this user. */
-    private static Optional<Lead> ofLargerCluster(Node unlisted, ClusterState state, RunningCluster others)
-            throws InterruptedException {
-        Optional<DataDirectory> data;
-        try {
-            data = OnDemandHost.unlessSpared(unlisted::readData);
-        } catch (OperatorException e) {
-            Tolerated.failure("read the data of " + unlisted.name(), e); // the step that moves the data refuses it
-            return Optional.empty();
-        }
-        Optional<Lead> lead = data.filter(found -> found.startable()
-                        && found.clusterId() != state.clusterId()
-                        && found.voters() > state.members().size())
-                .map(found -> new Lead(found.revision(), state.leaderRevision().orElseThrow()))
-                .filter(found -> found.own() > found.majority());
-        return lead.isEmpty() || others.exclusions().include(unlisted) ? Optional.empty() : lead;
     }
 
     /** Members with different leaders are separate clusters, whose revisions say nothing about each other. */
@@ -114,7 +89,9 @@ public enum OwnWrites {
     }
 
     private static Optional<StepState.Blocked> refusalOfFiles(
-            MemberIdentity leaving, ClusterState state, EtcdClient client, String cluster) throws InterruptedException {
+            MemberIdentity leaving, boolean listed, ClusterState state, EtcdClient client, RunningCluster others)
+            throws InterruptedException {
+        String cluster = others.name();
         Optional<DataDirectory> data;
         try {
             data = OnDemandHost.unlessSpared(leaving.managed().orElseThrow()::readData);
@@ -127,10 +104,18 @@ public enum OwnWrites {
         }
         ResponseHeader leader =
                 state.leader().flatMap(MemberState::status).orElseThrow().header();
-        return data.filter(found -> found.startable() && found.voters() > 1 && found.clusterId() == leader.clusterId())
+        // A member that was reset and runs alone looks like the majority if the others are down or refuse this user.
+        Optional<Lead> ahead = data.filter(found -> found.startable()
+                        && found.voters() > (listed ? 1 : state.members().size()))
+                .filter(found -> listed == (found.clusterId() == leader.clusterId()))
                 .map(found -> new Lead(found.revision(), revisionOfMajority(found, leader, client)))
-                .filter(lead -> lead.own() > lead.majority())
-                .map(lead -> lead.refusal(leaving, cluster));
+                .filter(lead -> lead.own() > lead.majority());
+        return ahead.isPresent()
+                        && (listed
+                                || !others.exclusions()
+                                        .include(leaving.managed().orElseThrow()))
+                ? Optional.of(ahead.get().refusal(leaving, cluster))
+                : Optional.empty();
     }
 
     /**

@@ -35,11 +35,6 @@ final class DiagnosedTarget implements RepairTarget {
     private Optional<Adoption> found = Optional.empty();
     private Optional<String> newName = Optional.empty();
 
-    /** The name of its cluster file, and whether there was a context of that name. */
-    private Optional<String> saved = Optional.empty();
-
-    private boolean hadContext;
-
     /** The login and the timeouts for later diagnoses, which name their own context. */
     private List<String> options = List.of();
 
@@ -57,8 +52,7 @@ final class DiagnosedTarget implements RepairTarget {
     @Override
     public Assessment diagnose() throws Exception {
         found = Optional.empty();
-        // 'cluster down' deletes the context, and 'cluster up' creates it.
-        saved.filter(name -> hasContext(name) != hadContext).ifPresent(this::use);
+
         Optional<Assessment> result =
                 diagnosis.isPresent() ? commands.as(diagnosis.get(), this::assess) : commands.asOuter(this::assess);
         return result.isPresent() ? result.get() : diagnose();
@@ -72,10 +66,7 @@ final class DiagnosedTarget implements RepairTarget {
                     .filter(option -> !option.startsWith(" --context "))
                     .toList();
             newName = cluster.unknown().map(UnknownCluster::name);
-            cluster.known()
-                    .filter(known -> newName.isEmpty() && !cluster.scope().contains("--file"))
-                    .map(KnownCluster::name)
-                    .ifPresent(this::follow);
+
             Optional<KnownCluster> same = found.map(Adoption::spec).flatMap(shared.clusterChoice()::describing);
             if (same.isEmpty()) {
                 return Optional.of(assessments.apply(invocation).of(cluster));
@@ -113,18 +104,8 @@ final class DiagnosedTarget implements RepairTarget {
                 : Optional.empty();
     }
 
-    private boolean hasContext(String name) {
-        return shared.contexts().find(name).isPresent();
-    }
-
-    private void follow(String name) {
-        saved = Optional.of(name);
-        hadContext = hasContext(name);
-    }
-
     private void use(String name) {
-        follow(name);
-        String context = hadContext ? " --context " + Quoting.of(name) : "";
+        String context = shared.contexts().find(name).isPresent() ? " --context " + Quoting.of(name) : "";
         // The alias keeps a cluster with a name such as "restore" from being read as a command.
         diagnoseWith("recover assess " + Quoting.of(name) + context + String.join("", options));
     }

@@ -29,7 +29,6 @@ final class NextStep {
             Action.STOP_COPY,
             Action.MOUNT_DISK,
             Action.ENABLE_COMMAND,
-            Action.LOG_IN_TO_REPAIR,
             Action.MAKE_ROOM_FOR_RECOVERY);
 
     /** The step with which an option begins, and how far it may be taken. */

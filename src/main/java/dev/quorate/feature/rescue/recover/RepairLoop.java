@@ -27,7 +27,6 @@ import dev.quorate.kernel.guard.Risk;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.MemberState;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +41,6 @@ final class RepairLoop {
 
     /** Far more than any repair needs. It ends a run whose advice has other arguments each time. */
     private static final int MAX_STEPS = 30;
-
-    /** Diagnoses that ask for a password. */
-    private static final Set<Action> LOGINS = EnumSet.of(Action.LOG_IN, Action.LOG_IN_TO_REPAIR);
 
     private final Invocation invocation;
     private final InnerCommands commands;
@@ -144,15 +140,6 @@ final class RepairLoop {
             return Optional.of(RepairEnd.NO_PROGRESS);
         }
         Optional<NextStep.Candidate> chosen = next.choose(this::isConfirmed);
-        Optional<Advice> login = latest.diagnosis().options().all().stream()
-                .limit(2)
-                .map(Option::first)
-                .filter(first -> LOGINS.contains(first.action()))
-                .findFirst();
-        if (chosen.isEmpty() && login.isPresent() && invocation.interactive()) {
-            screen.diagnosis(latest);
-            return take(login.get());
-        }
         if (chosen.isEmpty()) {
             return Optional.of(next.exists() && !isAttended() ? RepairEnd.NEEDS_CONFIRMATION : RepairEnd.MANUAL);
         }
@@ -161,6 +148,7 @@ final class RepairLoop {
             case MANUAL -> Optional.of(RepairEnd.MANUAL);
             case RECORDED -> Optional.of(RepairEnd.RECORDED);
             case ATTENDED -> isAttended() ? take(step) : Optional.of(RepairEnd.NEEDS_CONFIRMATION);
+            case LOGIN -> invocation.interactive() && !invocation.dryRun() ? take(step) : Optional.of(RepairEnd.MANUAL);
             case UNATTENDED, DIAGNOSIS -> take(step);
         };
     }
@@ -197,9 +185,7 @@ final class RepairLoop {
                 .runs()
                 .cluster()
                 .flatMap(cluster -> cluster.member(name))
-                .filter(_ -> latest.evidence()
-                        .names(member -> member.has(HostFact.Kind.RESET))
-                        .contains(name));
+                .filter(_ -> latest.evidence().having(HostFact.Kind.RESET).contains(name));
         if (bare.isPresent()) {
             return "%s on %s".formatted(name, bare.get().address());
         }
@@ -222,7 +208,9 @@ final class RepairLoop {
             return adoptFor(step);
         }
         tried.add(step);
-        if (Automation.of(step) != Automation.DIAGNOSIS && !LOGINS.contains(step.action())) {
+        if (Automation.of(step) == Automation.LOGIN) {
+            screen.diagnosis(latest);
+        } else if (Automation.of(step) != Automation.DIAGNOSIS) {
             return change(step);
         }
         invocation.note("checking further: " + step.command());

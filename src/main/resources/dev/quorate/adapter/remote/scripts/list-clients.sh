@@ -7,17 +7,11 @@ etcd=$(etcd_writing "$2" "$1")
 [ -n "$etcd" ] || etcd=$(processes_named etcd | grep -xF "$1") || exit 3
 sockets=$(sockets_beside "$etcd") || exit 4
 
-# is_tunnel PID PROGRAM: whether it is a relay of Quorate, or the sshd of the connection that runs this script.
+# is_tunnel PID PROGRAM: whether it is sshd or a relay of Quorate, which only carry connections, or has exited meanwhile.
 is_tunnel() {
     case $2 in
-        sshd*)
-            ancestor=$$
-            while [ "${ancestor:-0}" -gt 1 ] && [ "$ancestor" != "$1" ]; do
-                ancestor=$(awk '$1 == "PPid:" { print $2 }' "/proc/$ancestor/status")
-            done
-            [ "$ancestor" = "$1" ]
-            ;;
-        *) tr '\0' '\n' 2>/dev/null <"/proc/$1/environ" | grep -qx QUORATE_RELAY=1 ;;
+        sshd*) ;;
+        *) [ ! -d "/proc/$1" ] || tr '\0' '\n' 2>/dev/null <"/proc/$1/environ" | grep -qx QUORATE_RELAY=1 ;;
     esac
 }
 

@@ -63,6 +63,16 @@ final class HandMadeCluster {
         this.kind = kind;
         this.client = client;
         certify(MadeCertificate.named("judge"), client);
+        authority.writeKey(authorityKey());
+    }
+
+    Path authorityFile() {
+        return client.resolve("ca.pem");
+    }
+
+    /** The operator has it, but no host does. */
+    Path authorityKey() {
+        return client.resolve("ca-key.pem");
     }
 
     String address(int host) {

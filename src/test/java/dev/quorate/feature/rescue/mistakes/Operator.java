@@ -81,7 +81,7 @@ final class Operator {
     }
 
     private boolean isTrue(String question) {
-        if (question.startsWith("Continue")) {
+        if (question.startsWith("Continue") || question.startsWith("Go on without")) {
             return true;
         }
         if (question.matches("(Remove .* from the cluster|Will .* stay off|(Is|Are) the hosts? of).*")) {

@@ -28,22 +28,36 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Measures how many generated mistakes README's line repairs, and how often it is honest. */
 @Tag("hosts")
-@Tag("long")
 class OperatorMistakesIT {
 
     /** The seeds that are known to be repaired and honest. */
-    private static final long[] KNOWN = {1003, 1004, 1005, 1007, 1008, 2003, 2014, 3004, 3011};
+    private static final long[] KNOWN = {
+        1003, 1004, 1005, 1007, 1008, 2003, 2014, 3004, 3011, 3031, 4009, 4016, 4023, 4040
+    };
+
+    private static final long[] IN_CI = {4003, 3020};
 
     private static final Path SCREENS = Path.of("target", "mistakes");
 
     private final Map<Long, Result> results = new ConcurrentSkipListMap<>();
 
+    /** A new cluster with TLS that never formed, and a host that runs alone after its removal. */
     @Test
+    void repairsAFewSeeds(@TempDir Path scratch) throws Exception {
+        run(LongStream.of(IN_CI).boxed().toList(), scratch);
+    }
+
+    @Test
+    @Tag("long")
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void losesNoKeysAndRepairsTheKnownSeeds(@TempDir Path scratch) throws Exception {
+        run(SeedList.drawn(getClass(), 10, KNOWN), scratch);
+    }
+
+    private void run(List<Long> drawn, Path scratch) throws Exception {
         TestHosts.fresh(1, 1); // skips the test where hosts cannot boot
         Files.createDirectories(SCREENS);
-        Queue<Long> seeds = new ConcurrentLinkedQueue<>(SeedList.drawn(getClass(), 10, KNOWN));
+        Queue<Long> seeds = new ConcurrentLinkedQueue<>(drawn);
 
         try (var threads = Executors.newCachedThreadPool()) {
             List<Callable<Boolean>> sets = IntStream.rangeClosed(1, Integer.getInteger("together", 2))
@@ -57,7 +71,7 @@ class OperatorMistakesIT {
 
         assertThat(results).allSatisfy((seed, result) -> {
             assertThat(result.lostKeys()).as("seed %d has lost keys", seed).isFalse();
-            if (LongStream.of(KNOWN).anyMatch(known -> known == seed)) {
+            if (LongStream.concat(LongStream.of(KNOWN), LongStream.of(IN_CI)).anyMatch(known -> known == seed)) {
                 assertThat(result.outcome()).as("seed %d", seed).isEqualTo(Outcome.REPAIRED);
                 assertThat(result.faults()).as("seed %d", seed).isEmpty();
             }

@@ -138,12 +138,16 @@ final class Trial {
         return service;
     }
 
-    /** The first alternative that has only commands. After a failed step, the operator gives up, unless a login was missing. */
+    /** The first alternative that has only commands. After a failed step, the operator gives up, unless a login or the CA was missing. */
     private List<String> advice(Session session) {
         if (story.cluster().login()
                 && !session.command().contains("--user")
                 && session.screen().contains("--user")) {
             return List.of(session.command() + " --user root");
+        }
+        if (session.screen().contains("'pki import --cluster etcd'")) {
+            return List.of(
+                    "pki import %s %s --cluster etcd".formatted(cluster.authorityFile(), cluster.authorityKey()));
         }
         if (session.failure().isPresent() || session.status() == Session.TIMED_OUT) {
             return List.of();

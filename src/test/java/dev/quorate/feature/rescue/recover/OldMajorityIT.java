@@ -40,6 +40,10 @@ class OldMajorityIT {
         try (LocalCluster cluster = LocalCluster.of(home, 3)) {
             cluster.up();
             program().runScript("cluster up lab --yes; put kept 1; put /registry/masterleases/192.0.2.1 1");
+            assertThat(program()
+                            .runScript("recover force-new-cluster --empty --yes")
+                            .error())
+                    .anyMatch(line -> line.contains("has the data of a cluster that has had a leader"));
             Shell.run(home, List.of("cp", "-a", "clusters/lab/journal", "journal-before"));
             for (String member : List.of("etcd1", "etcd2", "etcd3")) {
                 cluster.host(member).services().kill("etcd");

@@ -134,6 +134,7 @@ class RecoverIT {
         "recover restore a.db --bump-revision=-5, must be between 0",
         "recover force-new-cluster --from etcd1 --without etcd1, remove it from --without",
         "recover force-new-cluster --from etcd1 --in-place etcd1, cannot be used together",
+        "recover force-new-cluster --from etcd1 --empty, cannot be used together",
         "runbook quorum, quorum-lost"
     })
     void saysWhatToTypeInstead(String line, String hint) {

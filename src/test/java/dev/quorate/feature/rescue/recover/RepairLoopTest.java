@@ -105,8 +105,8 @@ class RepairLoopTest {
 
     @Test
     void onlyAPersonIsAskedToLogIn() throws Exception {
-        RepairOptions refused = RepairOptions.of(step(Action.LOG_IN_TO_REPAIR, "member replace m"))
-                .or(FORCE);
+        RepairOptions refused =
+                RepairOptions.of(step(Action.LOG_IN, "", "checks again")).or(FORCE);
         assertEnds("manual", refused);
         assertThat(cluster.ran).isEmpty();
 

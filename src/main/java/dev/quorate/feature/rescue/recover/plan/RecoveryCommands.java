@@ -76,6 +76,9 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
             ValueTypes.TEXT.named("member").completing(CompletionKind.HOST),
             "use the data of this member even if the others have a quorum, for example after they" + " started empty");
 
+    private static final Flag<Boolean> EMPTY =
+            Flag.bool("empty", "start without keys; only for a cluster that has never had a leader");
+
     private static final Flag<Boolean> SALVAGE =
             Flag.bool("salvage", "accept a result with lost or uncertain keys from a damaged database");
 
@@ -119,7 +122,7 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
                               recover force-new-cluster
                               recover force-new-cluster prod --without etcd2 --without etcd3""")
                         .arguments(ClusterChoice.NAME)
-                        .flags(FROM, IN_PLACE, SALVAGE, OmittedKeys.ALL, OmittedKeys.PREFIX)
+                        .flags(FROM, IN_PLACE, SALVAGE, EMPTY, OmittedKeys.ALL, OmittedKeys.PREFIX)
                         .runs(this::forceNewCluster),
                 authentication());
     }
@@ -172,6 +175,12 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
         OmittedKeys.of(invocation).requireSalvage(invocation.get(SALVAGE));
         KnownCluster cluster = onNewHosts(invocation, ClusterDraft::takeIfRebuilding);
         Optional<String> from = source(invocation, cluster);
+        if (invocation.get(EMPTY)) {
+            try (var restore = new RestoreCluster(RestoreSource.empty(cluster), recovery(invocation, cluster))) {
+                run(invocation, cluster, restore);
+            }
+            return;
+        }
         Optional<NodeSpec> survivor = invocation.get(IN_PLACE).map(cluster::member);
         if (survivor.isPresent()) {
             forceInPlace(invocation, cluster, survivor.get());
@@ -186,10 +195,15 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
 
     private static Optional<String> source(Invocation invocation, KnownCluster cluster) {
         Optional<String> from = invocation.get(FROM).map(cluster::member).map(NodeSpec::name);
-        if ((from.isPresent() || invocation.get(SALVAGE)) && invocation.given(IN_PLACE)) {
-            String other = from.isPresent() ? "--from" : "--salvage";
-            throw OperatorException.of(
-                    ExitCode.BAD_ARGUMENTS, other + " and --in-place cannot be used together", "use only one of them");
+        for (Flag<?> alone : List.of(IN_PLACE, EMPTY)) {
+            for (Flag<?> other : List.of(FROM, SALVAGE, EMPTY)) {
+                if (!alone.equals(other) && isSet(invocation, alone) && isSet(invocation, other)) {
+                    throw OperatorException.of(
+                            ExitCode.BAD_ARGUMENTS,
+                            "--%s and --%s cannot be used together".formatted(other.name(), alone.name()),
+                            "use only one of them");
+                }
+            }
         }
         if (from.filter(invocation.get(WITHOUT)::contains).isPresent()) {
             throw OperatorException.of(
@@ -198,6 +212,10 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
                     "remove it from --without");
         }
         return from;
+    }
+
+    private static boolean isSet(Invocation invocation, Flag<?> flag) {
+        return invocation.given(flag) && !Boolean.FALSE.equals(invocation.get(flag));
     }
 
     private void forceInPlace(Invocation invocation, KnownCluster cluster, NodeSpec survivor) throws Exception {

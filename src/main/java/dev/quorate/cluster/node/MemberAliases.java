@@ -1,7 +1,6 @@
-package dev.quorate.diagnosis.collect;
+package dev.quorate.cluster.node;
 
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
@@ -11,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives an alias to each member whose name does not identify it, because the evidence is matched by names. The alias is the name that
+ * Gives an alias to each member whose name does not identify it, because steps and evidence find members by name. The alias is the name that
  * the cluster file has for its peer URL. Without that, a member that shares its name is called by its ID.
  */
-record MemberAliases(Optional<ClusterSpec> cluster) {
+public record MemberAliases(Optional<ClusterSpec> cluster) {
 
-    ProbeResult addTo(ProbeResult result) {
+    public ProbeResult addTo(ProbeResult result) {
         return result instanceof ClusterState state && !state.behindProxy()
                 ? state.withMembers(each -> each.withAlias(of(each.member(), state.listed())))
                 : result;
@@ -26,24 +25,16 @@ record MemberAliases(Optional<ClusterSpec> cluster) {
      * Whether {@code entry} has a name that is shared, empty, or impossible in a cluster file, and that it has announced itself. A member
      * that starts with a copy of another's data announces its own name and client URLs under that member's ID.
      */
-    static boolean isNeeded(Member entry, List<Member> listed) {
+    public static boolean isNeeded(Member entry, List<Member> listed) {
         return isUnclear(entry, listed) && listed.stream().noneMatch(entry::isAnnouncedLike);
     }
 
-    /** A member of another cluster may have a name that the cluster file lacks. Advice needs that of the member in whose place it runs. */
-    EndpointEvidence addTo(EndpointEvidence answer) {
-        Optional<String> placeOf = cluster
-                .filter(spec -> answer.cluster()
-                        .filter(own -> spec.member(own.member()).isEmpty())
-                        .isPresent())
-                .stream()
-                .flatMap(spec -> spec.members().stream()
-                        .filter(member -> new MemberUrls(spec)
-                                .forClients(member)
-                                .equals(answer.endpoint().text())))
-                .map(NodeSpec::name)
-                .findFirst();
-        return placeOf.map(answer::named).orElse(answer);
+    /** For the steps of a plan: an entry whose own name is unusable gets that of the cluster file. */
+    ClusterState rename(ClusterState state) {
+        return state.withMembers(each -> {
+            String alias = isNeeded(each.member(), state.listed()) ? of(each.member(), state.listed()) : "";
+            return cluster.flatMap(spec -> spec.member(alias)).isPresent() ? each.named(alias) : each;
+        });
     }
 
     private static boolean isUnclear(Member entry, List<Member> listed) {
