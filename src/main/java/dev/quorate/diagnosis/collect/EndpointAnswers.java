@@ -67,13 +67,17 @@ record EndpointAnswers(
                 new LastWrite(assessed.revisionDirectory().orElseThrow()).update(client, state);
             }
             try (var paths = Pending.of(
-                    true,
-                    () -> state.quorum()
-                            ? new ClientPaths(client, assessed.settings(), state).tryAll()
-                            : List.<PathTrial>of())) {
+                            true,
+                            () -> state.quorum()
+                                    ? new ClientPaths(client, assessed.settings(), state).tryAll()
+                                    : List.<PathTrial>of());
+                    // Traffic is measured only if all serve, and must not include our own requests.
+                    var read = Pending.of(
+                            !state.allServe() && !depth.routine(),
+                            new MemberProbe(client, timeouts, state, depth)::read)) {
                 ServingEvidence serving =
                         state.quorum() ? ServingEvidence.of(client, assessed.settings(), state) : ServingEvidence.NONE;
-                MemberProbe.Result members = new MemberProbe(client, timeouts, state, depth).read();
+                MemberProbe.Result members = read.get();
                 return new EndpointAnswers(
                         Optional.of(together),
                         each.get(),

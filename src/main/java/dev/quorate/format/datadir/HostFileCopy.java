@@ -5,10 +5,12 @@ import static dev.quorate.format.datadir.HostFileChannel.BLOCK;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.files.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,9 @@ final class HostFileCopy {
 
     /** Held while the file is open, so that a second reader waits for the download of the first. */
     private final ReentrantLock reading = new ReentrantLock();
+
+    /** The downloads that have begun while the file is open, by their start. */
+    private final Map<Long, Pending<byte[]>> ahead = new HashMap<>();
 
     private Optional<Long> lastSize = Optional.empty();
     private volatile List<Part> atClose = List.of();
@@ -98,6 +103,8 @@ final class HostFileCopy {
     }
 
     private void close() {
+        ahead.values().forEach(Pending::close);
+        ahead.clear();
         atClose = List.copyOf(parts.values());
         stretch = 0;
         reading.unlock();
@@ -200,10 +207,27 @@ final class HostFileCopy {
     /** Stops at the next part. */
     private byte[] download(Host host, long start, int length) throws InterruptedException {
         Long next = parts.higherKey(start);
-        byte[] bytes = HostFileChannel.download(
-                host, file, start, next == null ? length : (int) Math.min(length, next - start));
+        Optional<Pending<byte[]>> begun = Optional.ofNullable(ahead.remove(start));
+        if (next == null
+                && length >= MAX_LOADED
+                && host.isDistant()
+                && isLog()
+                && start + length < lastSize.orElse(0L)) {
+            // A log is read in order, and the link would be idle between two requests.
+            int more = Math.min(2 * length, HostFileChannel.MAX_BLOCKS * BLOCK);
+            ahead.put(
+                    start + length, Pending.of(true, () -> HostFileChannel.download(host, file, start + length, more)));
+        }
+        byte[] bytes = begun.isPresent() && next == null
+                ? begun.get().get()
+                : HostFileChannel.download(
+                        host, file, start, next == null ? length : (int) Math.min(length, next - start));
         keep(start, bytes);
         return bytes;
+    }
+
+    private boolean isLog() {
+        return LogReader.isLogFile(String.valueOf(file.getFileName()));
     }
 
     /** A log grows into the zeros at its end. The place where it does so is a part of its own, and the other zeros are not kept. */
@@ -212,7 +236,7 @@ final class HostFileCopy {
         while (used > 0 && bytes[used - 1] == 0) {
             used--;
         }
-        if (bytes.length - used < Long.BYTES || !LogReader.isLogFile(String.valueOf(file.getFileName()))) {
+        if (bytes.length - used < Long.BYTES || !isLog()) {
             keep(start, bytes, 0, bytes.length);
         } else if (used > 0) {
             int complete = used / BLOCK * BLOCK;

@@ -144,15 +144,33 @@ public final class ClusterProbe {
      */
     public static ProbeResult forDiagnosis(EtcdClient client, Timeouts timeouts) throws InterruptedException {
         ProbeResult probed = afterElection(client, ProbeTimeouts.within(timeouts), Sleeper.real());
-        Optional<ProbeResult> tried = WriteProbe.addTo(withSilentMembers(probed, client, timeouts), client);
-        if (tried.isEmpty()) {
-            ProbeResult again = new ClusterProbe(client, ProbeTimeouts.within(timeouts)).probe();
-            ProbeResult heard = withSilentMembers(again, client, timeouts);
-            tried = Optional.of(WriteProbe.addTo(heard, client).orElse(heard));
+        if (!(probed instanceof ClusterState first)) {
+            return withVotes(withWrites(probed, client, timeouts), client, timeouts);
         }
-        return tried.get() instanceof ClusterState state
-                ? RaftMembership.addTo(state, client, timeouts.dial())
-                : tried.get();
+        try (var counted = client.ask(() -> RaftMembership.addTo(first, client, timeouts.dial()))) {
+            ProbeResult tried = withWrites(first, client, timeouts);
+            if (tried instanceof ClusterState state && state.members().equals(first.members())) {
+                List<MemberState> members = counted.get().members();
+                return state.withMembers(member -> members.get(first.members().indexOf(member)));
+            }
+            return withVotes(tried, client, timeouts);
+        }
+    }
+
+    private static ProbeResult withWrites(ProbeResult probed, EtcdClient client, Timeouts timeouts)
+            throws InterruptedException {
+        Optional<ProbeResult> tried = WriteProbe.addTo(withSilentMembers(probed, client, timeouts), client);
+        if (tried.isPresent()) {
+            return tried.get();
+        }
+        ProbeResult again = new ClusterProbe(client, ProbeTimeouts.within(timeouts)).probe();
+        ProbeResult heard = withSilentMembers(again, client, timeouts);
+        return WriteProbe.addTo(heard, client).orElse(heard);
+    }
+
+    private static ProbeResult withVotes(ProbeResult result, EtcdClient client, Timeouts timeouts)
+            throws InterruptedException {
+        return result instanceof ClusterState state ? RaftMembership.addTo(state, client, timeouts.dial()) : result;
     }
 
     /** Where the members may be that run, but have not answered. A loopback URL does not say which endpoint is theirs. */
