@@ -1,5 +1,7 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.cluster.node.MemberAliases;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -212,7 +214,7 @@ class StartMemberTest {
                 down.polling(),
                 down.exclusions(),
                 name -> Stream.of(members).filter(node -> node.isCalled(name)).findFirst(),
-                down.rootLogin());
+                down.rootLogin(), new MemberAliases(Optional.empty()));
     }
 
     /** The stopped member {@code number}. Its data has the member ID {@code id}, at the peer URL of the member {@code place}. */
@@ -267,7 +269,7 @@ class StartMemberTest {
                 polling,
                 _ -> true,
                 _ -> Optional.empty(),
-                Optional::empty);
+                Optional::empty, new MemberAliases(Optional.empty()));
         NodeSpec member = NodeSpec.of("etcd2", "10.0.0.2");
 
         for (ServiceStatus.State state : List.of(ServiceStatus.State.STOPPED, ServiceStatus.State.PAUSED)) {
