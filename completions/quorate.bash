@@ -8,8 +8,8 @@ _quorate_at() { # what may stand at a place among the command words
     '')
         words=(connect use context whoami protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status doctor top clients endpoint alarm downgrade check make-mirror snapshot recover runbook tree defrag space pki host on audit sandbox drill history help options version clear jobs fg stop completion wait assert record every explain export-as run exit)
         also=(compact)
-        flags=(--command --set --keep-going --echo --syntax --version)
-        kinds=('--command=' '-c=' '--set=' '--syntax=')
+        flags=(--command --set --keep-going --echo --version)
+        kinds=('--command=' '-c=' '--set=')
         ;;
     connect)
         flags=(--save --force --namespace --kube-context --kubeconfig --statefulset)
@@ -21,7 +21,6 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     context)
         words=(list current show explain save delete)
-        also=(use)
         ;;
     'context list')
         ;;
@@ -37,10 +36,6 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=')
         ;;
     'context delete')
-        kinds=('1=live')
-        ;;
-    'context use')
-        flags=(--none)
         kinds=('1=live')
         ;;
     whoami)
@@ -85,7 +80,6 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     kv)
         words=(history diff revert export import)
-        also=(edit)
         ;;
     'kv history')
         flags=(--prefix --limit)
@@ -105,9 +99,6 @@ _quorate_at() { # what may stand at a place among the command words
     'kv import')
         flags=(--prefix --delete --permanent)
         kinds=('--prefix=live' '1=file')
-        ;;
-    'kv edit')
-        kinds=('1=live')
         ;;
     watch)
         flags=(--interactive --prefix --rev --prev-kv --progress-notify --background)
@@ -142,7 +133,6 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     kube)
         words=(ls get masterleases restore restart)
-        also=(list)
         ;;
     'kube ls')
         flags=(--namespace --rev --snapshot --etcd-prefix)
@@ -163,10 +153,6 @@ _quorate_at() { # what may stand at a place among the command words
     'kube restart')
         flags=(--file --sudo-password-file --sudo-password-env --approve)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
-        ;;
-    'kube list')
-        flags=(--namespace --rev --snapshot --etcd-prefix)
-        kinds=('--namespace=live' '-n=live' '--rev=live' '--snapshot=live' '--etcd-prefix=live' '1=live')
         ;;
     member)
         words=(list add remove update promote replace)
@@ -264,7 +250,6 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     cluster)
         words=(init list show lint import export adopt plan up drift restart guard down pause resume abort grow shrink migrate upgrade downgrade)
-        also=(quorum-table)
         ;;
     'cluster init')
         flags=(--member --like --etcd-version --ssh-user --identity --file --force --print)
@@ -347,10 +332,6 @@ _quorate_at() { # what may stand at a place among the command words
     'cluster downgrade')
         flags=(--file --allow-outage --soak --sudo-password-file --sudo-password-env --approve)
         kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=:3.5 3.6 3.7' '2=live')
-        ;;
-    'cluster quorum-table')
-        flags=(--up-to)
-        kinds=('--up-to=')
         ;;
     quorum)
         words=(table)
@@ -496,7 +477,6 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     recover)
         words=(collect timeline member restore force-new-cluster auth fence abort certificates)
-        also=(assess)
         flags=(--file --hosts --ssh-user --unit --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env --snapshot --repair)
         kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '--snapshot=live' '1=live')
         ;;
@@ -517,7 +497,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--at=' '--rev=' '1=live' '2=live')
         ;;
     'recover force-new-cluster')
-        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --keys-unchanged --sudo-password-file --sudo-password-env --approve --from --in-place --salvage --omit-uncertain --omit-uncertain-prefix)
+        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --keys-unchanged --sudo-password-file --sudo-password-env --approve --from --in-place --salvage --empty --omit-uncertain --omit-uncertain-prefix)
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--from=live' '--in-place=live' '--omit-uncertain-prefix=' '1=live')
         ;;
     'recover auth')
@@ -535,10 +515,6 @@ _quorate_at() { # what may stand at a place among the command words
     'recover certificates')
         flags=(--file --new-ca --without --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
         kinds=('--file=file' '--without=live' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
-        ;;
-    'recover assess')
-        flags=(--file --hosts --ssh-user --unit --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env --snapshot --repair)
-        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '--snapshot=live' '1=live')
         ;;
     runbook)
         kinds=('1=live')
@@ -761,8 +737,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=:etcdctl bash ansible' '*=live')
         ;;
     run)
-        flags=(--set --keep-going --echo --step --from --syntax)
-        kinds=('--set=' '--from=' '--syntax=' '1=file')
+        flags=(--set --keep-going --echo --step --from)
+        kinds=('--set=' '--from=' '1=file')
         ;;
     exit)
         kinds=('1=')

@@ -8,8 +8,8 @@ _quorate_at() { # what may stand at a place among the command words
     '')
         next=('connect:Connects to a cluster and checks that it responds' 'use:Switches to a saved context and makes it the default for new consoles' 'context:list, current, show, explain, save, delete' 'whoami:Shows the user, roles and client certificate of the session' 'protect:Protects a context: changes require confirmation, and changes from scripts are refused' 'unprotect:Removes the protection of a context' 'unlock:Allows this console to change a protected context for a limited time' 'set:Changes a setting until the console exits' 'unset:Resets a setting that was changed with set' 'get:Gets a key or a range of keys' 'put:Puts a key into the store' 'del:Deletes a key or a range of keys' 'txn:Runs requests as one transaction' 'compaction:Compacts the history up to a revision' 'edit:Changes the value of a key in an editor' 'kv:history, diff, revert, export, import' 'watch:Watches keys and prints every change' 'lease:grant, revoke, timetolive, list, keep-alive' 'lock:Holds a lock until you interrupt it, or while a command runs' 'elect:Campaigns in an election and leads until interrupted, or shows the leader' 'kube:ls, get, masterleases, restore, restart' 'member:list, add, remove, update, promote, replace' 'move-leader:Transfers leadership to another member' 'auth:enable, disable, status' 'user:add, delete, get, list, passwd, grant-role, revoke-role' 'role:add, delete, get, list, grant-permission, revoke-permission' 'access:can' 'cluster:init, list, show, lint, import, export, adopt, plan, up, drift, restart, guard, down, pause, resume, abort, grow, shrink, migrate, upgrade, downgrade' 'quorum:table' 'status:Shows every member of the cluster, and whether the cluster has quorum' 'doctor:Checks the cluster for problems and suggests how to fix them' 'top:Shows a live view of the members' 'clients:Shows the applications and clients that use the cluster' 'endpoint:status, health, hashkv' 'alarm:list, disarm' 'downgrade:validate, enable, cancel' 'check:perf, datascale' 'make-mirror:Copies keys to another cluster and keeps them up to date' 'snapshot:save, status, verify, restore, follow, hashkv, drill, inspect, ls, get, diff, put-back, list, copy, prune, schedule' 'recover:Diagnoses a broken cluster, and shows how to repair it' 'runbook:Explains a type of failure and how to repair it' 'tree:Shows the keys below a prefix as a tree, with their number and size' 'defrag:Defragments databases, which returns free space to the file system' 'space:Shows how full the databases are, and what fills them' 'pki:init, unlock, lock, revoke, crl, issue, request, renew, import, export, list, expiring, show, verify, lint, rotate-ca' 'host:facts, exec, logs, trust, copy-key' 'on:Runs a command on all hosts, or on the specified hosts' 'audit:show, verify' 'sandbox:up, down, status, start, stop, kill, pause, resume' 'drill:list, start, check, end' 'history:Lists the commands that you have typed for this cluster' 'help:Shows help for a command or a topic, or searches the help' 'options:Lists the options that all commands accept' 'version:Prints the compatible etcdctl version and the API version' 'clear:Clears the screen' 'jobs:Lists the background jobs and their progress' 'fg:Shows the output of a job and lets you answer its questions' 'stop:Stops a job, as Ctrl-C stops a command' 'completion:Prints a completion script for a shell' 'wait:Waits until a condition is true, and fails after a timeout' 'assert:Fails if a condition is false, which stops a script' 'record:start, stop' 'every:Runs a command repeatedly and highlights changes' 'explain:Shows what a command would do, without doing it' 'export-as:Converts a command to an etcdctl command, a bash script or an Ansible playbook' 'run:Runs the commands in a script file' 'exit:Exits the console or the script')
         also=(compact)
-        flags=('--command:runs these commands, separated by ; or newlines' '--set:sets the variable $name; can be repeated' '--keep-going:continues after a command fails' '--echo:prints each command before running it' '--syntax:script syntax version (default 2); use 1 for old scripts, in which > | & and $name are ordinary characters' '--version:prints the version of Quorate')
-        kinds=('--command=' '-c=' '--set=' '--syntax=')
+        flags=('--command:runs these commands, separated by ; or newlines' '--set:sets the variable $name; can be repeated' '--keep-going:continues after a command fails' '--echo:prints each command before running it' '--version:prints the version of Quorate')
+        kinds=('--command=' '-c=' '--set=')
         ;;
     connect)
         flags=('--save:saves the connection as a context with this name; the first saved context becomes the default for new consoles' '--force:replaces a protected or managed context even if it belongs to another cluster' '--namespace:the Kubernetes namespace in which etcd runs as a StatefulSet' '--kube-context:with --namespace: the context of kubectl (default: its current context)' '--kubeconfig:with --namespace: the kubeconfig file (default: that of kubectl)' '--statefulset:with --namespace: the StatefulSet, if several run etcd')
@@ -21,7 +21,6 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     context)
         next=('list:Lists the saved contexts' 'current:Shows the name of the current context' 'show:Shows the settings of a saved context' 'explain:Shows every setting in effect and where it comes from' 'save:Saves the current connection as a context' 'delete:Deletes a saved context; its history, PKI and cluster file are kept')
-        also=(use)
         ;;
     'context list')
         ;;
@@ -37,10 +36,6 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=')
         ;;
     'context delete')
-        kinds=('1=live')
-        ;;
-    'context use')
-        flags=('--none:uses no context, only the settings from the environment')
         kinds=('1=live')
         ;;
     whoami)
@@ -85,7 +80,6 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     kv)
         next=('history:Shows every version of a key that etcd still has' 'diff:Shows how keys differ between two revisions, or between a revision and the current data' 'revert:Restores keys to their values at an earlier revision or time' 'export:Writes the keys with a prefix to a JSON or YAML file' 'import:Writes the keys of a JSON or YAML file to the cluster')
-        also=(edit)
         ;;
     'kv history')
         flags=('--prefix:list the changes and deletions of all keys that begin with the key' '--limit:maximum number of versions to show, starting with the newest')
@@ -105,9 +99,6 @@ _quorate_at() { # what may stand at a place among the command words
     'kv import')
         flags=('--prefix:refuse the file if one of its keys does not have this prefix' '--delete:also delete the keys with the --prefix that are not in the file' '--permanent:also write the keys whose leases no longer exist, as keys that never expire')
         kinds=('--prefix=live' '1=file')
-        ;;
-    'kv edit')
-        kinds=('1=live')
         ;;
     watch)
         flags=('--interactive:read watches line by line' '--prefix:watch all keys that begin with the key' '--rev:revision to start from (0 means the current revision)' '--prev-kv:also show the previous value' '--progress-notify:report the revision periodically when there are no changes' '--background:runs the command as a background job, like & at the end of the command')
@@ -142,7 +133,6 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     kube)
         next=('ls:Lists the Kubernetes resources with their sizes, or the objects of one resource' 'get:Shows a Kubernetes object as YAML' 'masterleases:Lists the registered API servers and finds stale ones' 'restore:Restores a deleted Kubernetes namespace or object' 'restart:Restarts the Kubernetes API servers, one at a time')
-        also=(list)
         ;;
     'kube ls')
         flags=('--namespace:namespace of the objects' '--rev:the revision to read; 0 means the current revision' '--snapshot:read this snapshot or continuous backup instead of the cluster' '--etcd-prefix:the API server'\''s --etcd-prefix')
@@ -163,10 +153,6 @@ _quorate_at() { # what may stand at a place among the command words
     'kube restart')
         flags=('--file:cluster file to use instead of the file saved under the cluster'\''s name' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--approve:runs without confirmation, but only if the plan matches this hash from --dry-run')
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
-        ;;
-    'kube list')
-        flags=('--namespace:namespace of the objects' '--rev:the revision to read; 0 means the current revision' '--snapshot:read this snapshot or continuous backup instead of the cluster' '--etcd-prefix:the API server'\''s --etcd-prefix')
-        kinds=('--namespace=live' '-n=live' '--rev=live' '--snapshot=live' '--etcd-prefix=live' '1=live')
         ;;
     member)
         next=('list:Lists the members of the cluster' 'add:Adds a member, which counts toward the quorum even before it has started' 'remove:Removes a member permanently' 'update:Changes the peer URLs of a member' 'promote:Promotes a learner to a voting member' 'replace:Replaces a member whose disk or host is lost')
@@ -264,7 +250,6 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     cluster)
         next=('init:Creates a cluster file with the usual settings and their defaults' 'list:Lists the clusters that have a cluster file' 'show:Shows the members and settings in a cluster file' 'lint:Checks a cluster file for errors and bad practice' 'import:Creates a cluster file from an inventory or from the members'\'' configuration files' 'export:Exports a cluster'\''s settings for Patroni, Vault, kubeadm, Ansible, ssh or a shell' 'adopt:Creates a cluster file from a running cluster' 'plan:Shows the changes that '\''cluster up'\'' would make' 'up:Builds the cluster on its hosts, or repairs what is missing' 'drift:Shows where the hosts differ from the cluster file' 'restart:Restarts members one at a time while the cluster stays available' 'guard:Prevents members from starting without their data' 'down:Removes a cluster, or one member, from its hosts' 'pause:Pauses a rolling change before the next member' 'resume:Continues a rolling change that was paused or interrupted' 'abort:Aborts a rolling change before the next member' 'grow:Adds one or more members on new hosts' 'shrink:Removes a member from the cluster, from its host and from the cluster file' 'migrate:Moves members to new hosts, one at a time' 'upgrade:Upgrades a cluster to a newer version of etcd, one member at a time' 'downgrade:Downgrades a cluster to an older version of etcd, one member at a time')
-        also=(quorum-table)
         ;;
     'cluster init')
         flags=('--member:a member; add @HOST if SSH must connect to a different host than the address' '--like:starts from the settings of an example: distro-package, shared-certs, yaml-config, six-members, unit-flags' '--etcd-version:version of etcd to run' '--ssh-user:user name for SSH logins to the hosts' '--identity:a private SSH key for logins to the hosts; its path is saved in the cluster file' '--file:cluster file to use instead of the file saved under the cluster'\''s name' '--force:replaces an existing file and keeps the old file as FILE.before' '--print:prints the file to standard output instead of saving it')
@@ -347,10 +332,6 @@ _quorate_at() { # what may stand at a place among the command words
     'cluster downgrade')
         flags=('--file:cluster file to use instead of the file saved under the cluster'\''s name' '--allow-outage:allows a restart even if the cluster has no quorum until the member is back' '--soak:how long the leader must stay the same before the next member is restarted' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--approve:runs without confirmation, but only if the plan matches this hash from --dry-run')
         kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=:3.5 3.6 3.7' '2=live')
-        ;;
-    'cluster quorum-table')
-        flags=('--up-to:largest cluster size to show')
-        kinds=('--up-to=')
         ;;
     quorum)
         next=('table:Shows the quorum and failure tolerance of each cluster size')
@@ -496,7 +477,6 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     recover)
         next=('collect:Saves logs, configurations and status of a cluster in one file' 'timeline:Writes the timeline of an incident as Markdown' 'member:Rebuilds a corrupt member from the majority' 'restore:Rebuilds a cluster from a snapshot' 'force-new-cluster:Rebuilds a cluster from a surviving member' 'auth:Sets a new password for root if nobody can log in' 'fence:Stops the members that a recovery excluded, and saves their data' 'abort:Aborts an unfinished recovery' 'certificates:Replaces expired or wrong certificates, even if the cluster is down')
-        also=(assess)
         flags=('--file:cluster file to use instead of the file saved under the cluster'\''s name' '--hosts:hosts of a cluster that has no cluster file; one is enough' '--ssh-user:with --hosts: the SSH user' '--unit:with --hosts: the systemd unit that starts etcd, if it is not found automatically' '--namespace:the Kubernetes namespace in which etcd runs as a StatefulSet' '--kube-context:with --namespace: the context of kubectl (default: its current context)' '--kubeconfig:with --namespace: the kubeconfig file (default: that of kubectl)' '--statefulset:with --namespace: the StatefulSet, if several run etcd' '--helper-image:for a StatefulSet: an image with busybox or similar tools, for temporary pods (default: busybox:1.37)' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--snapshot:if only the endpoints are known: print the commands that restore each member from this snapshot' '--repair:also carry out the repair, step by step, and ask before each step')
         kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '--snapshot=live' '1=live')
         ;;
@@ -517,7 +497,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--at=' '--rev=' '1=live' '2=live')
         ;;
     'recover force-new-cluster')
-        flags=('--file:cluster file to use instead of the file saved under the cluster'\''s name' '--passphrase-file:read the passphrase from the first line of this file' '--passphrase-env:read the passphrase from this environment variable' '--without:exclude a member whose host is lost' '--host:move a member whose host is lost to a new host, and update the cluster file' '--bump-revision:amount to add to the highest known revision, so that clients notice that the data was replaced; 0 for none' '--keys-unchanged:do not pause Patroni in the restored data; it may then promote a former leader, and lose transactions' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--approve:runs without confirmation, but only if the plan matches this hash from --dry-run' '--from:use the data of this member even if the others have a quorum, for example after they started empty' '--in-place:start this member once with etcd'\''s force-new-cluster on its original data, then add the others as learners; the cluster keeps its ID and revisions. Refused for etcd releases in which this is unsafe' '--salvage:accept a result with lost or uncertain keys from a damaged database' '--omit-uncertain:omit all uncertain keys from salvaged data' '--omit-uncertain-prefix:omit the uncertain keys with this prefix from salvaged data')
+        flags=('--file:cluster file to use instead of the file saved under the cluster'\''s name' '--passphrase-file:read the passphrase from the first line of this file' '--passphrase-env:read the passphrase from this environment variable' '--without:exclude a member whose host is lost' '--host:move a member whose host is lost to a new host, and update the cluster file' '--bump-revision:amount to add to the highest known revision, so that clients notice that the data was replaced; 0 for none' '--keys-unchanged:do not pause Patroni in the restored data; it may then promote a former leader, and lose transactions' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--approve:runs without confirmation, but only if the plan matches this hash from --dry-run' '--from:use the data of this member even if the others have a quorum, for example after they started empty' '--in-place:start this member once with etcd'\''s force-new-cluster on its original data, then add the others as learners; the cluster keeps its ID and revisions. Refused for etcd releases in which this is unsafe' '--salvage:accept a result with lost or uncertain keys from a damaged database' '--empty:start without keys; only for a cluster that has never had a leader' '--omit-uncertain:omit all uncertain keys from salvaged data' '--omit-uncertain-prefix:omit the uncertain keys with this prefix from salvaged data')
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--from=live' '--in-place=live' '--omit-uncertain-prefix=' '1=live')
         ;;
     'recover auth')
@@ -535,10 +515,6 @@ _quorate_at() { # what may stand at a place among the command words
     'recover certificates')
         flags=('--file:cluster file to use instead of the file saved under the cluster'\''s name' '--new-ca:create a new CA, if the key of the old CA is lost; the members then trust both' '--without:exclude a member whose host is lost' '--passphrase-file:read the passphrase from the first line of this file' '--passphrase-env:read the passphrase from this environment variable' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--approve:runs without confirmation, but only if the plan matches this hash from --dry-run')
         kinds=('--file=file' '--without=live' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
-        ;;
-    'recover assess')
-        flags=('--file:cluster file to use instead of the file saved under the cluster'\''s name' '--hosts:hosts of a cluster that has no cluster file; one is enough' '--ssh-user:with --hosts: the SSH user' '--unit:with --hosts: the systemd unit that starts etcd, if it is not found automatically' '--namespace:the Kubernetes namespace in which etcd runs as a StatefulSet' '--kube-context:with --namespace: the context of kubectl (default: its current context)' '--kubeconfig:with --namespace: the kubeconfig file (default: that of kubectl)' '--statefulset:with --namespace: the StatefulSet, if several run etcd' '--helper-image:for a StatefulSet: an image with busybox or similar tools, for temporary pods (default: busybox:1.37)' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--snapshot:if only the endpoints are known: print the commands that restore each member from this snapshot' '--repair:also carry out the repair, step by step, and ask before each step')
-        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '--snapshot=live' '1=live')
         ;;
     runbook)
         kinds=('1=live')
@@ -761,8 +737,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=:etcdctl bash ansible' '*=live')
         ;;
     run)
-        flags=('--set:sets the variable $name; can be repeated' '--keep-going:continues after a command fails' '--echo:prints each command before running it' '--step:asks before running each command' '--from:starts at this line number; earlier lines are skipped, except let, on-error, use, set and similar commands' '--syntax:script syntax version (default 2); use 1 for old scripts, in which > | & and $name are ordinary characters')
-        kinds=('--set=' '--from=' '--syntax=' '1=file')
+        flags=('--set:sets the variable $name; can be repeated' '--keep-going:continues after a command fails' '--echo:prints each command before running it' '--step:asks before running each command' '--from:starts at this line number; earlier lines are skipped, except let, on-error, use, set and similar commands')
+        kinds=('--set=' '--from=' '1=file')
         ;;
     exit)
         kinds=('1=')

@@ -211,8 +211,7 @@ public final class QuorateApplication {
         Sessions sessions = shared.sessions();
         if (start.get(StartOptions.LINES).isPresent() || !launch.inputIsTerminal()) {
             sessions.change(shared.resolver().overlay(sessions.standing(), start.settings()));
-            return ScriptFlags.syntax(start)
-                    .during(() -> console.scriptRunner().run(script(start), ScriptRunner.Options.of(start), streams()));
+            return console.scriptRunner().run(script(start), ScriptRunner.Options.of(start), streams());
         }
         StartOptions.requireNoneOfScripts(start);
         sessions.change(shared.resolver().forConsole(start.settings()));
@@ -220,7 +219,7 @@ public final class QuorateApplication {
     }
 
     private Script script(ParsedCommand start) {
-        ScriptReader reader = console.scriptReader().in(ScriptFlags.syntax(start));
+        ScriptReader reader = console.scriptReader();
         ScriptVariables variables = ScriptFlags.variables(start, launch.environment());
         Streams.Talk error = launch.streams().error();
         return start.get(StartOptions.LINES)

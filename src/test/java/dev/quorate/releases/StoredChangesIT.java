@@ -110,7 +110,7 @@ class StoredChangesIT {
                             EtcdBinaries.etcd(EtcdBinaries.V3_5).toString(), "--config-file", first.toString()),
                     root(member).resolve("log")));
         }
-        run("context use " + name);
+        run("use " + name);
         LoggedProcess.await("three healthy members", members)
                 .until(() -> program().run("endpoint", "health").status() == 0);
         program().scriptSucceeds("put greeting hello; put second write; put third write");

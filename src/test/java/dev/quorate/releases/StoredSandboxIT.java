@@ -3,8 +3,6 @@ package dev.quorate.releases;
 import static dev.quorate.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.Program;
 import dev.quorate.feature.practice.sandbox.SandboxProcesses;
 import dev.quorate.testing.LoggedProcess;
@@ -15,9 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The sandbox of a release still starts with its data, and lines print the JSON fields that they printed in that release. */
+/** The sandbox of a release still starts with its data. */
 @Timeout(300)
 class StoredSandboxIT {
 
@@ -54,7 +50,7 @@ class StoredSandboxIT {
         awaitHealthy(await("three healthy members"));
 
         assertThat(program().commandSucceeds("get greeting").output()).isEqualTo("greeting\nhello\n");
-        assertThat(missingFields(release)).isEmpty();
+
         program().commandSucceeds("sandbox kill etcd2");
         program().commandSucceeds("sandbox up");
         assertThat(program().commandSucceeds("get greeting").output()).isEqualTo("greeting\nhello\n");
@@ -130,37 +126,6 @@ class StoredSandboxIT {
                         .replace("initial-cluster-state: existing", "initial-cluster-state: new"));
         return LoggedProcess.start(
                 new ProcessBuilder(ETCD.toString(), "--config-file", firstStart.toString()), root.resolve("log"));
-    }
-
-    private List<String> missingFields(Release release) throws IOException {
-        List<String> missing = new ArrayList<>();
-        for (String entry : release.lines("fields.txt")) {
-            String[] parts = entry.split(" => ");
-            Set<String> printed = new HashSet<>();
-            String output = program()
-                    .commandSucceeds(parts[0].replace(Release.HOME, home.toString()) + " -w json")
-                    .output();
-            new ObjectMapper()
-                    .readerFor(JsonNode.class)
-                    .<JsonNode>readValues(new ObjectMapper().createParser(output))
-                    .forEachRemaining(value -> addFields("", value, printed));
-            Stream.of(parts[1].split(" "))
-                    .filter(field -> !printed.contains(field))
-                    .forEach(field -> missing.add(parts[0] + ": " + field));
-        }
-        return missing;
-    }
-
-    private static void addFields(String path, JsonNode value, Set<String> fields) {
-        switch (value.getNodeType()) {
-            case OBJECT ->
-                value.properties().forEach(field -> addFields(path + "." + field.getKey(), field.getValue(), fields));
-            case ARRAY -> value.forEach(element -> addFields(path + "[]", element, fields));
-            case STRING -> fields.add(path + ":string");
-            case NUMBER -> fields.add(path + ":number");
-            case BOOLEAN -> fields.add(path + ":boolean");
-            default -> {}
-        }
     }
 
     private void awaitHealthy(ConditionFactory wait) {

@@ -36,36 +36,17 @@ public final class LegacySpellings {
 
     private static final Spelling LIST = new Spelling(List.of("get"), "", List.of("--prefix", "--keys-only"));
 
-    private static final Map<String, Spelling> TODAY = Map.ofEntries(
-            Map.entry("ls", LIST),
-            Map.entry("cluster-health", new Spelling(List.of("endpoint", "health"), null, List.of("--cluster"))),
-            Map.entry("backup", Spelling.of("snapshot save")),
-            Map.entry("source", Spelling.of("run")),
-            Map.entry("transcript", new Spelling(List.of("recover", "timeline"), null, List.of("--all"))),
-            Map.entry("quit", Spelling.of("exit")),
-            Map.entry("logout", Spelling.of("exit")),
-            Map.entry("?", Spelling.of("help")));
-
-    /** Compared with the text as it was typed: a plain q, which was meant for the pager, must not close the console. */
-    private static final Map<String, String> PSQL = Map.of(
-            "\\q",
-            "exit",
-            "\\h",
-            "help",
-            "\\c",
-            "use",
-            "\\l",
-            "context list",
-            "\\conninfo",
-            "context explain",
-            "\\d",
-            "tree",
-            "\\du",
-            "user list",
-            "\\i",
-            "run",
-            "\\s",
-            "history");
+    private static final Map<String, Spelling> TODAY = Map.of(
+            "ls",
+            LIST,
+            "backup",
+            Spelling.of("snapshot save"),
+            "transcript",
+            new Spelling(List.of("recover", "timeline"), null, List.of("--all")),
+            "quit",
+            Spelling.of("exit"),
+            "?",
+            Spelling.of("help"));
 
     private static final String SEARCH =
             "to search keys and values, run get PREFIX --search TEXT; use '' as the prefix for all keys";
@@ -77,6 +58,9 @@ public final class LegacySpellings {
             Map.entry(
                     "mk",
                     "to create a key only if it does not exist, use: txn --compare 'create(\"KEY\") = \"0\"' --then 'put KEY VALUE'; put KEY VALUE also overwrites"),
+            Map.entry("cluster-health", "to check all members, run status, or endpoint health --cluster"),
+            Map.entry("source", "to run a script, use run FILE"),
+            Map.entry("logout", "to close the console, run exit"),
             Map.entry("rm", DELETE),
             Map.entry("delete", DELETE),
             Map.entry("mkdir", "etcd has no directories; create the keys directly with put"),
@@ -129,16 +113,12 @@ public final class LegacySpellings {
     public static Optional<Rewritten> rewrite(SourceText line, CommandCatalog catalog) {
         List<Word> words = withoutProgram(line.words());
         Word first = words.getFirst();
-        String escaped = "\\" + first.text();
-        Optional<Spelling> psql = line.text().startsWith(escaped)
-                ? Optional.ofNullable(PSQL.get(escaped)).map(Spelling::of)
-                : Optional.empty();
-        Optional<Spelling> today = first.data() ? Optional.empty() : psql.or(() -> today(first.text(), catalog));
+        Optional<Spelling> today = first.data() ? Optional.empty() : today(first.text(), catalog);
         if (today.isPresent()) {
             SourceText rewritten = line.saying(replace(words, today.get()));
             return Optional.of(new Rewritten(
                     rewritten,
-                    "in quorate, the command for " + (psql.isPresent() ? escaped : first.text()) + " is \""
+                    "in quorate, the command for " + first.text() + " is \""
                             + today.get().shown() + "\""));
         }
         if (words.size() == line.words().size()) {
@@ -181,14 +161,9 @@ public final class LegacySpellings {
         if (catalog.root().child(word).isPresent()) {
             return Optional.empty();
         }
-        Spelling spelling = TODAY.get(word);
-        if (spelling == null && word.indexOf('-') > 0) {
-            spelling = Spelling.of(word.replace('-', ' '));
-        }
-        if (spelling == null || catalog.find(String.join(" ", spelling.words())).isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(spelling);
+        return Optional.ofNullable(TODAY.get(word))
+                .filter(spelling ->
+                        catalog.find(String.join(" ", spelling.words())).isPresent());
     }
 
     /** Drops {@code ETCDCTL_API=3 etcdctl} and {@code quorate} before a line that was meant for a shell. */

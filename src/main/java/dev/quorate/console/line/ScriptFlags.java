@@ -32,17 +32,7 @@ public final class ScriptFlags {
             "starts at this line number; earlier lines are skipped, except let, on-error, use, set and"
                     + " similar commands");
 
-    public static final Flag<Optional<ScriptSyntax>> SYNTAX = Flag.optional(
-            "syntax",
-            ValueType.of("1|2", ScriptSyntax::parse),
-            "script syntax version (default 2); use 1 for old scripts, in which > | & and $name are"
-                    + " ordinary characters");
-
     private ScriptFlags() {}
-
-    public static ScriptSyntax syntax(Values values) {
-        return values.get(SYNTAX).orElseGet(ScriptSyntax::inherited);
-    }
 
     private static Entry<String, String> nameAndValue(String word) throws BadValueException {
         int equals = word.indexOf('=');

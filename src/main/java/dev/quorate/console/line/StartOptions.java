@@ -22,7 +22,7 @@ public final class StartOptions {
     public static final Flag<Boolean> VERSION = Flag.bool("version", "prints the version of Quorate");
 
     public static final CommandSpec SPEC = CommandSpec.named("quorate", "Opens the console, or runs commands")
-            .flags(LINES, ScriptFlags.SET, ScriptFlags.KEEP_GOING, ScriptFlags.ECHO, ScriptFlags.SYNTAX, VERSION)
+            .flags(LINES, ScriptFlags.SET, ScriptFlags.KEEP_GOING, ScriptFlags.ECHO, VERSION)
             .runs(invocation -> {
                 throw new IllegalStateException("not a line");
             });
@@ -51,7 +51,7 @@ public final class StartOptions {
 
     /** Refuses options that only apply to scripts. */
     public static void requireNoneOfScripts(ParsedCommand start) {
-        for (Flag<?> flag : List.of(ScriptFlags.SET, ScriptFlags.KEEP_GOING, ScriptFlags.ECHO, ScriptFlags.SYNTAX)) {
+        for (Flag<?> flag : List.of(ScriptFlags.SET, ScriptFlags.KEEP_GOING, ScriptFlags.ECHO)) {
             if (start.given(flag)) {
                 throw OperatorException.of(
                         ExitCode.BAD_ARGUMENTS,

@@ -53,10 +53,6 @@ public final class ScriptCommands implements CommandGroup {
         to a file, and | COMMAND to pipe it to a shell command. Other shell operators (< & $( `) are
         errors unless they are quoted. Put the input for txn or put between <<END and a line END.
         With <<'END', variables in the text are not replaced.
-
-        Use --syntax 1 for scripts that were written before these operators and statements existed.
-        Operators are then ordinary characters, and only ${name} is replaced. The flag also applies to
-        the scripts that this script runs.
         """;
 
     private final Supplier<ScriptReader> reader;
@@ -87,8 +83,7 @@ public final class ScriptCommands implements CommandGroup {
                                 ScriptFlags.KEEP_GOING,
                                 ScriptFlags.ECHO,
                                 ScriptFlags.STEP,
-                                ScriptFlags.FROM,
-                                ScriptFlags.SYNTAX)
+                                ScriptFlags.FROM)
                         .inScripts(line -> running.refuseAgain(line.get(SCRIPT)))
                         .explainedBy(invocation -> reader.get()
                                 .outline(read(invocation))
@@ -109,8 +104,7 @@ public final class ScriptCommands implements CommandGroup {
     private void runScript(Invocation invocation) throws Exception {
         Streams streams = CommandInvocation.streams(invocation);
         Script script = read(invocation);
-        int status = ScriptFlags.syntax(invocation)
-                .during(() -> runner.get().run(script, ScriptRunner.Options.of(invocation), streams));
+        int status = runner.get().run(script, ScriptRunner.Options.of(invocation), streams);
         if (status != 0) {
             throw OperatorException.passingOn(status, script.name() + " exited with status " + status);
         }
@@ -118,7 +112,6 @@ public final class ScriptCommands implements CommandGroup {
 
     private Script read(Invocation invocation) {
         Script whole = reader.get()
-                .in(ScriptFlags.syntax(invocation))
                 .readFile(invocation.get(SCRIPT), ScriptFlags.variables(invocation, environment), invocation::note);
         return invocation
                 .get(ScriptFlags.FROM)

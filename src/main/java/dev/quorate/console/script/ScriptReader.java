@@ -1,5 +1,7 @@
 package dev.quorate.console.script;
 
+import dev.quorate.console.line.Lexer;
+
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.TextFile;
@@ -7,7 +9,6 @@ import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.Lexed;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.ScriptFlags;
-import dev.quorate.console.line.ScriptSyntax;
 import dev.quorate.console.line.ScriptVariables;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.line.Word;
@@ -24,16 +25,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads scripts. The whole text is read and checked, and all its errors are reported, before any line of it runs. */
-public record ScriptReader(CommandChecker lines, ScriptSyntax syntax) {
-
-    public ScriptReader(CommandChecker lines) {
-        this(lines, ScriptSyntax.CURRENT);
-    }
-
-    /** A reader for scripts in {@code other}. */
-    public ScriptReader in(ScriptSyntax other) {
-        return new ScriptReader(lines, other);
-    }
+public record ScriptReader(CommandChecker lines) {
 
     /** @throws OperatorException if the file cannot be read or has errors, which are listed on {@code error} */
     public Script readFile(Path file, ScriptVariables variables, Streams.Talk error) {
@@ -64,7 +56,7 @@ public record ScriptReader(CommandChecker lines, ScriptSyntax syntax) {
         Scope scope = Scope.first();
         set.forEach(name -> scope.set(name, Scope.UNKNOWN));
         ScriptFaults faults = new ScriptFaults();
-        Script script = new Reading(syntax, variables, faults, new ScriptLimits()).read("input", text, List.of());
+        Script script = new Reading(variables, faults, new ScriptLimits()).read("input", text, List.of());
         new ScriptChecker(lines, faults).check(script, scope);
         faults.refuse(script.name(), error);
         return script;
@@ -72,7 +64,7 @@ public record ScriptReader(CommandChecker lines, ScriptSyntax syntax) {
 
     private Script read(String name, String text, List<Path> files, ScriptVariables variables, Streams.Talk error) {
         ScriptFaults faults = new ScriptFaults();
-        Script script = new Reading(syntax, variables, faults, new ScriptLimits()).read(name, text, files);
+        Script script = new Reading(variables, faults, new ScriptLimits()).read(name, text, files);
         new ScriptChecker(lines, faults).check(script, Scope.first());
         faults.refuse(name, error);
         return script;
@@ -117,7 +109,7 @@ public record ScriptReader(CommandChecker lines, ScriptSyntax syntax) {
     }
 
     /** Reads one script with the files it includes. */
-    private record Reading(ScriptSyntax syntax, ScriptVariables variables, ScriptFaults faults, ScriptLimits limits) {
+    private record Reading(ScriptVariables variables, ScriptFaults faults, ScriptLimits limits) {
 
         /** @param files the file {@code text} is from, after those that include it */
         Script read(String name, String text, List<Path> files) {
@@ -125,14 +117,6 @@ public record ScriptReader(CommandChecker lines, ScriptSyntax syntax) {
             Lexed lexed = lex(name, text);
             limits.afterLexing(name, lexed.lines().size());
             faults.addUnreadable(name, lexed.faults());
-            if (syntax == ScriptSyntax.FIRST) {
-                return new Script(
-                        name,
-                        lexed.lines().stream()
-                                .<Statement>map(Statement.Command::new)
-                                .toList(),
-                        RecordedCluster.in(text, lexed.lines()));
-            }
             StatementParser parser = new StatementParser(
                     lexed.lines(),
                     variables.given(),
@@ -144,7 +128,7 @@ public record ScriptReader(CommandChecker lines, ScriptSyntax syntax) {
 
         private Lexed lex(String name, String text) {
             try {
-                return syntax.lex(text, variables);
+                return Lexer.lex(text, variables);
             } catch (OperatorException e) {
                 throw e.at(name);
             }

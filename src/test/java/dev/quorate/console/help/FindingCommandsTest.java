@@ -227,12 +227,4 @@ class FindingCommandsTest {
                         (_, _) -> Optional.empty()),
                 line);
     }
-
-    @Test
-    void theShortCommandsOfPsqlNeedTheirBackslash() {
-        assertThat(new Program(home).runScript("\\q; version").output()).isEmpty();
-        assertThat(new Program(home).runScript("\\conninfo").output()).contains("dial-timeout");
-        assertThat(new Program(home).runScript("q table").output())
-                .isEqualTo(new Program(home).runScript("quorum table").output());
-    }
 }

@@ -259,8 +259,6 @@ class BinderTest {
     @ParameterizedTest
     @CsvSource({
         "ls /a, get, 'in quorate, the command for ls is \"get --prefix --keys-only\"'",
-        "member-list, member list, 'in quorate, the command for member-list is \"member list\"'",
-        "cluster-health, endpoint health, 'in quorate, the command for cluster-health is \"endpoint health --cluster\"'",
         "etcdctl get k, get, you do not need to type etcdctl in quorate",
         "ETCDCTL_API=3 etcdctl get k, get, you do not need to type etcdctl in quorate"
     })

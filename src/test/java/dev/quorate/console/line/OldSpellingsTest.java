@@ -24,9 +24,6 @@ class OldSpellingsTest {
             value = {
                 "ls              | in quorate, the command for ls is \"get --prefix --keys-only\"",
                 "ls /a           | in quorate, the command for ls is \"get --prefix --keys-only\"",
-                "cluster-health  | in quorate, the command for cluster-health is \"endpoint health --cluster\"",
-                "member-list     | in quorate, the command for member-list is \"member list\"",
-                "endpoint-status | in quorate, the command for endpoint-status is \"endpoint status\"",
                 "etcdctl get k   | you do not need to type etcdctl in quorate",
                 "compact 3       | ",
                 "mem li          | ",

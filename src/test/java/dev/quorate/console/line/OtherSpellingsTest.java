@@ -16,10 +16,10 @@ class OtherSpellingsTest {
     private Path home;
 
     @Test
-    void theTranscriptHasTheLinesOfASourcedFile() throws IOException {
+    void theTranscriptHasTheLinesOfAScript() throws IOException {
         Path script = Files.writeString(home.resolve("lines"), "quorum table\n");
 
-        assertThat(new Program(home).run("source", script.toString()).status()).isZero();
+        assertThat(new Program(home).run("run", script.toString()).status()).isZero();
 
         assertThat(new Program(home).run("transcript").output())
                 .startsWith("# Timeline")

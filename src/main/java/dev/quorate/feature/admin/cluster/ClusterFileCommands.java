@@ -58,7 +58,6 @@ public record ClusterFileCommands(ClusterChoice choice, NewCluster newCluster, N
                         .runs(this::lint),
                 declare("quorum table", "Shows the quorum and failure tolerance of each cluster size")
                         .example("quorum table")
-                        .alias("cluster quorum-table")
                         .flags(UP_TO)
                         .runs(invocation -> invocation.print(QuorumTable.upTo(invocation.get(UP_TO)))));
     }

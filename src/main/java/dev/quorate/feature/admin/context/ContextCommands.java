@@ -51,7 +51,6 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
                         .example("use prod")
                         .details(
                                 "The console keeps your login to each cluster until it exits. It does not keep set yes. In a script, the default is not changed.")
-                        .alias("context use")
                         .arguments(TARGET)
                         .flags(NONE)
                         .changesSession()

@@ -68,7 +68,6 @@ record KubeCommands(Connections connections, Supplier<ClusterPast> past) impleme
     public List<CommandSpec> commands() {
         return List.of(
                 command("kube ls", "Lists the Kubernetes resources with their sizes, or the objects of one resource")
-                        .alias("kube list")
                         .longRunning()
                         .details("""
                                 Works without an API server and without quorum. The command reads every object that it counts. On a very large database, tree /registry/ gives a faster estimate.

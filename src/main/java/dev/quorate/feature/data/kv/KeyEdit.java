@@ -44,7 +44,6 @@ record KeyEdit(Connections connections, UndoJournal journal, EditorProgram edito
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("edit", "Changes the value of a key in an editor")
                 .sends("KV.Range", "KV.Txn")
-                .alias("kv edit")
                 .details("""
                         Opens the value in $VISUAL, $EDITOR or vi. The value is written only if you changed it and no other client changed the key in the meantime. The key keeps its lease. To undo the change, run kv revert --last.
                         JSON that is stored on one line opens indented, and is stored on one line again. Valid JSON is never replaced by invalid JSON. The same applies to YAML, if the key ends in .yaml or .yml, or its value is a YAML mapping of several lines. At a terminal, the changed lines are shown.

@@ -106,7 +106,7 @@ final class DiagnosedTarget implements RepairTarget {
 
     private void use(String name) {
         String context = shared.contexts().find(name).isPresent() ? " --context " + Quoting.of(name) : "";
-        // The alias keeps a cluster with a name such as "restore" from being read as a command.
-        diagnoseWith("recover assess " + Quoting.of(name) + context + String.join("", options));
+        // A cluster may have a name such as "restore".
+        diagnoseWith("recover" + context + String.join("", options) + " -- " + Quoting.of(name));
     }
 }

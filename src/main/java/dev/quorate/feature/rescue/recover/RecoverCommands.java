@@ -55,7 +55,6 @@ record RecoverCommands(
     public List<CommandSpec> commands() {
         return List.of(
                 command("recover", "Diagnoses a broken cluster, and shows how to repair it")
-                        .alias("recover assess")
                         .details("""
                     Queries all members, and checks processes, disks, clocks, certificates, configuration and data on all hosts. Then reports what is wrong, which command repairs it, what data that repair loses, and what the alternatives are. Without --repair, this command only diagnoses. On a StatefulSet, it may create a temporary pod to read the volume of a member that is not serving, and says so first.
 

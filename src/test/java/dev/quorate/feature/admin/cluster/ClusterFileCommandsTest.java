@@ -244,8 +244,7 @@ class ClusterFileCommandsTest {
                 .containsExactlyElementsOf(List.of(
                         "1, 1, 0", "2, 2, 0", "3, 2, 1", "4, 3, 1", "5, 3, 2", "6, 4, 2", "7, 4, 3", "8, 5, 3",
                         "9, 5, 4"));
-        assertThat(console.run("cluster", "quorum-table", "--up-to", "1").written())
-                .isEqualTo("1, 1, 0\n");
+        assertThat(console.run("quorum", "table", "--up-to", "1").written()).isEqualTo("1, 1, 0\n");
     }
 
     @ParameterizedTest

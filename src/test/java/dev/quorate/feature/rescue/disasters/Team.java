@@ -45,7 +45,7 @@ final class Team implements Lab.Hints {
             Path committed = Files.writeString(lab.home().resolve("committed.yaml"), Files.readString(cluster.file()));
             switchTo(next);
             require("cluster up --file %s --yes".formatted(committed));
-            require("context use lab");
+            require("use lab");
         } else if (next != present) {
             switchTo(next);
             updateCopy();
@@ -64,7 +64,7 @@ final class Team implements Lab.Hints {
         } else {
             require("cluster adopt lab --yes " + lab.site().adoptionFlags());
         }
-        require("context use lab");
+        require("use lab");
     }
 
     void updateCopy() throws InterruptedException {
