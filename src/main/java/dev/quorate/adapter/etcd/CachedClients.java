@@ -144,6 +144,11 @@ public final class CachedClients implements EtcdClientFactory, AutoCloseable {
         }
 
         @Override
+        public void avoid(List<Endpoint> foreign) {
+            client.avoid(foreign);
+        }
+
+        @Override
         public boolean isRetired(Endpoint endpoint, ResponseHeader header) {
             return client.isRetired(endpoint, header);
         }

@@ -118,6 +118,9 @@ public interface EtcdClient extends AutoCloseable {
         return false;
     }
 
+    /** Sends no further call to {@code foreign}, the endpoints of other clusters, unless the call names one. Replaces the earlier list. */
+    default void avoid(List<Endpoint> foreign) {}
+
     /** Where results are kept that need not be asked for again; empty unless this is the client of a dry run. */
     default Optional<Observations> observations() {
         return Optional.empty();

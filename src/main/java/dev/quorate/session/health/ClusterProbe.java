@@ -253,7 +253,9 @@ public final class ClusterProbe {
             return new ProbeResult.Nothing(inOrder(lists));
         }
         Side first = withNames(side(lists.getLast().endpoint(), members.get()));
-        return first.state().foreign().isEmpty() ? first.state() : majority(first);
+        ClusterState state = first.state().foreign().isEmpty() ? first.state() : majority(first);
+        client.avoid(state.foreign());
+        return state;
     }
 
     private Side side(Endpoint endpoint, MemberList list) throws InterruptedException {

@@ -3,6 +3,7 @@ package dev.quorate.adapter.etcd.grpc;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import java.util.Collection;
+import java.util.List;
 
 /** Chooses the endpoint for a call. */
 interface EndpointChoice {
@@ -21,6 +22,9 @@ interface EndpointChoice {
     default boolean isRetired(Endpoint endpoint, ResponseHeader header) {
         return false;
     }
+
+    /** See {@link dev.quorate.adapter.etcd.EtcdClient#avoid}. */
+    default void avoid(List<Endpoint> foreign) {}
 
     /** Receives the answer to a call that could have gone to several endpoints. */
     default void answered(Endpoint endpoint, Object answer) {}

@@ -138,6 +138,11 @@ record GrpcClient(Calls calls, Tunnels tunnels, boolean root) implements EtcdCli
     }
 
     @Override
+    public void avoid(List<Endpoint> foreign) {
+        calls.choice().avoid(foreign);
+    }
+
+    @Override
     public boolean isRetired(Endpoint endpoint, ResponseHeader header) {
         return calls.choice().isRetired(endpoint, header);
     }

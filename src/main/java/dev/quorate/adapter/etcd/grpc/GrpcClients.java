@@ -40,7 +40,7 @@ public record GrpcClients(Tunnels tunnels, PagePorts ports) implements EtcdClien
 
     @Override
     public EtcdClient connect(EtcdSettings settings) {
-        return connect(settings, EndpointChoice.ANY);
+        return connect(settings, new ProbedCluster());
     }
 
     @Override

@@ -45,7 +45,7 @@ final class SharedChannels implements EtcdClientFactory, ReadScope.Resource {
         return GrpcClient.on(
                 new Channels(owner, prepared.settings(), prepared.tunnels()),
                 prepared.settings(),
-                EndpointChoice.ANY,
+                new ProbedCluster(),
                 prepared.tunnels(),
                 false);
     }

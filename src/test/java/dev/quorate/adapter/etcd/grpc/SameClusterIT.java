@@ -11,6 +11,8 @@ import dev.quorate.adapter.etcd.PutRequest;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.cluster.records.RecordedRetirements;
 import dev.quorate.session.StateDirectory;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.IndependentClient;
@@ -50,6 +52,27 @@ class SameClusterIT {
                 assertThatThrownBy(() -> client.keys().put(put("third"))).hasMessageContaining("no request was sent");
                 List<String> keys = List.of("first", "second", "third");
                 assertThat(IndependentClient.missing(unused.settings(), keys)).isEqualTo(keys);
+            }
+        }
+    }
+
+    @Test
+    void keepsToTheClusterThatItsProbeHasChosen() throws InterruptedException {
+        try (EtcdCluster stray = EtcdCluster.of(EtcdBinaries.V3_5).start();
+                EtcdCluster main = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
+            try (EtcdClient client = new GrpcClients().connect(main.longTimeoutSettings())) {
+                client.keys().put(put("ahead"));
+            }
+            List<Endpoint> both =
+                    List.of(stray.endpoints().getFirst(), main.endpoints().getFirst());
+            for (List<Endpoint> order : List.of(both, both.reversed(), both, both.reversed())) {
+                EtcdSettings settings = main.longTimeoutSettings().withEndpoints(order);
+                try (EtcdClient client = new GrpcClients().connect(settings)) {
+                    ClusterState state = ClusterProbe.require(client, settings.timeouts());
+
+                    assertThat(client.membership().list(false).header().clusterId())
+                            .isEqualTo(state.clusterId());
+                }
             }
         }
     }
