@@ -17,6 +17,7 @@ import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.DerivedOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,7 +40,7 @@ final class FirstStartDetector {
     private static RepairOptions repair(Repairs repairs) {
         ClusterEvidence evidence = repairs.evidence();
         Optional<String> byHand = hostFault(evidence);
-        if (byHand.isEmpty() && evidence.site().runs().allows(OwnerTask.CONFIGURE)) {
+        if (byHand.isEmpty() && listsMembers(evidence) && evidence.site().runs().allows(OwnerTask.CONFIGURE)) {
             return RepairOptions.of(
                             repairs.step(Action.START_OVER, RebuildAdvice.without(evidence.having(HostFact.Kind.RESET)))
                                     .onlyIf(Precondition.Kind.NEVER_USED))
@@ -50,6 +51,15 @@ final class FirstStartDetector {
                         "give all members their own names and URLs, the same initial-cluster and initial-cluster-token, and initial-cluster-state=new. etcd reads these only without data, so stop all members, move the contents of their data directories aside, and start them at the same time");
         return RepairOptions.of(repairs.step(Action.REPAIR_CONNECTION, "if this cluster has never run, " + remedy))
                 .or(repairs.rebuild().otherData());
+    }
+
+    /** Members that a discovery service names are not in the roster, and may have formed the cluster. */
+    private static boolean listsMembers(ClusterEvidence evidence) {
+        return Setting.all().stream()
+                .filter(DerivedOptions::discoversMembers)
+                .flatMap(setting -> evidence.members().stream()
+                        .flatMap(member -> evidence.settings().effective(member.name(), setting).stream()))
+                .allMatch(entry -> entry.value().isEmpty());
     }
 
     /** The remedy for an error that the right names and URLs would not cure. */

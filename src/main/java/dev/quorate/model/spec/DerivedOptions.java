@@ -46,7 +46,12 @@ public final class DerivedOptions {
 
     /** Whether {@code option} only adjusts a discovery, so that it has no effect beside a list of members. */
     public static boolean adjustsDiscovery(Setting option) {
-        return findsMembers(option) && !option.flag().matches("discovery(-srv|-srv-name|-token|-endpoints)?");
+        return findsMembers(option) && !discoversMembers(option);
+    }
+
+    /** Whether it makes etcd ask a service for the members. */
+    public static boolean discoversMembers(Setting option) {
+        return option.flag().matches("discovery(-srv|-srv-name|-token|-endpoints)?");
     }
 
     /** The setting of the cluster file that determines {@code option}; empty if the option can be set directly. */

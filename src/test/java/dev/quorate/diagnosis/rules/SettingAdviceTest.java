@@ -310,22 +310,28 @@ class SettingAdviceTest {
                 .withoutData();
     }
 
+    @Test
+    void membersThatADiscoveryServiceNamesAreNotReplacedByANewCluster() {
+        MemberFindings failed = MemberFixtures.findings(Optional.empty(), "it has stopped", List.of());
+        var settings = new SettingComparison(List.of(member("etcd1", "discovery-srv", "example.com")), Map.of());
+        ClusterEvidence evidence = new BrokenCluster().stopped(failed).evidence();
+
+        assertStartsOver(foundOverSsh(evidence));
+        assertThat(foundOverSsh(evidence.with(settings)).advice())
+                .noneMatch(step -> step.action() == Action.START_OVER);
+    }
+
     private static Diagnosis foundOverSsh(BrokenCluster cluster) {
-        ClusterEvidence known = cluster.evidence();
+        return foundOverSsh(cluster.evidence());
+    }
+
+    private static Diagnosis foundOverSsh(ClusterEvidence known) {
         var subject = new EvidenceSubject(
                 "etcd",
                 "",
                 EvidenceSubject.Known.HOSTS,
                 Optional.of(new UnknownCluster("etcd", List.of("10.0.0.1"), "", "")));
-        return DiagnosisRules.assess(new ClusterEvidence(
-                        subject,
-                        known.client(),
-                        known.members(),
-                        known.site(),
-                        known.past(),
-                        known.records(),
-                        known.depth()))
-                .diagnosis();
+        return DiagnosisRules.assess(known.with(subject)).diagnosis();
     }
 
     @Test
