@@ -56,8 +56,12 @@ public record FileSettings(Map<SettingPath, String> values) {
         } else if (value.text().isEmpty() && path.keys().getLast().equals(OPEN_FILES)) {
             values.put(path, "null");
         } else if (!value.text().isEmpty() || path.isOption()) {
-            values.put(path, value.text().matches("true|false") ? value.text() : YamlWriter.of(value.text()));
+            values.put(path, scalar(value.text()));
         }
+    }
+
+    static String scalar(String text) {
+        return text.matches("true|false") ? text : YamlWriter.of(text);
     }
 
     /** Empty text if the setting is not in the file. */

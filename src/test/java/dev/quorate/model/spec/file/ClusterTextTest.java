@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,7 +84,7 @@ class ClusterTextTest {
 
         assertThat(changed)
                 .isEqualTo(TEXT.replace("name: etcd1", "name: first")
-                        .replace("# rack 1\n", "# rack 1\n    options: {data-dir: /new}\n"));
+                        .replace("# rack 1\n", "# rack 1\n    options:\n      data-dir: /new\n"));
     }
 
     @Test
@@ -93,12 +95,11 @@ class ClusterTextTest {
                         .withOption("a", "urls", "new")
                         .withOption("a", "other", "1")
                         .text())
-                .isEqualTo(
-                        "members:\n  - name: a\n    options:\n      other: 1\n      urls:\n        new\n    zone: z\n");
+                .isEqualTo("members:\n  - name: a\n    options:\n      urls: new\n      other: 1\n    zone: z\n");
         assertThat(new ClusterText("members:\n  - {name: a}\n")
                         .withOption("a", "other", "1")
                         .text())
-                .isEqualTo("members:\n  - {options: {other: 1}, name: a}\n");
+                .isEqualTo("members:\n  - {name: a, options: {other: 1}}\n");
     }
 
     @Test
@@ -121,11 +122,11 @@ class ClusterTextTest {
     @Test
     void aSettingAtItsDefaultGetsALineOfItsOwn() {
         assertThat(new ClusterText(TEXT).with("etcd", "source", "present").text())
-                .isEqualTo(TEXT.replace("  version: 3.5.16", "  source: present\n  version: 3.5.16"));
+                .isEqualTo(TEXT.replace("# pinned\n", "# pinned\n  source: present\n"));
         assertThat(new ClusterText(TEXT).with("service", "user", "root").text())
                 .isEqualTo(TEXT.replace("service:\n", "service:\n  user: root\n"));
         assertThat(new ClusterText(TEXT).with("ssh", "user", "ann b").text())
-                .isEqualTo(TEXT + "\nssh:\n  user: \"ann b\"\n");
+                .isEqualTo(TEXT.replace("service:\n", "service:\nssh:\n  user: \"ann b\"\n"));
     }
 
     @Test
@@ -135,7 +136,7 @@ class ClusterTextTest {
         ClusterText changed = text.with("etcd", "source", "/srv/a, b").with("ssh", "user", "ann");
 
         assertThat(changed.text())
-                .isEqualTo("name: x\netcd: {source: \"/srv/a, b\", version: 3.5.30}  # pinned\nssh: {user: ann}\n");
+                .isEqualTo("name: x\netcd: {version: 3.5.30, source: \"/srv/a, b\"}  # pinned\nssh: {user: ann}\n");
     }
 
     @ParameterizedTest
@@ -156,13 +157,66 @@ class ClusterTextTest {
     }
 
     @Test
-    void membersOnOneLineAreLeftToTheOperator() {
+    void anEditChangesOnlyItsSettingWhateverTheStyleOfTheFile() {
+        var random = new Random(111);
+        for (int round = 0; round < 300; round++) {
+            String text = generated(random);
+            List<NodeSpec> members = new ArrayList<>(members(text));
+            int index = random.nextInt(members.size());
+            NodeSpec chosen = members.get(index);
+            ClusterText file = new ClusterText(text);
+            ClusterText edited = switch (round % 3) {
+                case 0 -> {
+                    members.add(NodeSpec.of("new", "10.0.0.9"));
+                    yield file.withMember(members.getLast());
+                }
+                case 1 -> file.withoutMember(members.remove(index).name());
+                default -> file.withOption(chosen.name(), "snapshot-count", "7000");
+            };
+
+            List<NodeSpec> after = new ArrayList<>(members(edited.text()));
+            if (round % 3 == 2) {
+                assertThat(FileSettings.of(text).differences(FileSettings.of(edited.text())))
+                        .as(text)
+                        .containsExactly(SettingPath.of("members", chosen.name(), "options", "snapshot-count"));
+                after.set(index, chosen);
+            }
+            assertThat(after).as(text).isEqualTo(members);
+            assertThat(edited.text()).as(text).contains("# top", "# bottom");
+        }
+    }
+
+    private static List<NodeSpec> members(String text) {
+        ClusterDocument document = ClusterDocument.parse(Path.of("cluster.yaml"), text);
+        assertThat(document.faults()).as(text).isEmpty();
+        return document.spec().members();
+    }
+
+    /** The first member has an anchor, to which the others may refer. */
+    private static String generated(Random random) {
+        List<String> anchors =
+                List.of(" &tuning {snapshot-count: 5000}", " &tuning\n      snapshot-count: 5000  # ours");
+        List<String> others = List.of(
+                "  - {name: m%1$d, address: 10.0.0.%1$d}\n",
+                "  # about m%1$d\n  - name: m%1$d\n    address: 10.0.0.%1$d  # rack\n    zone: z%1$d\n\n",
+                "  - name: m%1$d\n    address: 10.0.0.%1$d\n    options: *tuning\n",
+                "  - address: 10.0.0.%1$d\n    options: *tuning\n    name: m%1$d\n    host: h%1$d\n");
+        var text = new StringBuilder("# top\nname: prod\nmembers:\n  - name: m1\n    address: 10.0.0.1\n    options:");
+        text.append(anchors.get(random.nextInt(2))).append("\n    zone: first\n");
+        for (int number = 2, last = 2 + random.nextInt(3); number <= last; number++) {
+            text.append(others.get(random.nextInt(others.size())).formatted(number));
+        }
+        return text + "etcd: {version: 3.5.30}  # bottom\n";
+    }
+
+    @Test
+    void membersOnOneLineStayThere() {
         ClusterText terse = new ClusterText("name: x\nmembers: [{name: a, address: 10.0.0.1}]\n");
 
-        assertThatThrownBy(() -> terse.withMember(NodeSpec.of("b", "10.0.0.2")))
-                .hasMessageContaining("does not list the members on separate lines");
-        assertThatThrownBy(() -> terse.withoutMember("a"))
-                .hasMessageContaining("does not list the members on separate lines");
+        assertThat(terse.withMember(NodeSpec.of("b", "10.0.0.2"))
+                        .withoutMember("a")
+                        .text())
+                .isEqualTo("name: x\nmembers: [{name: b, address: 10.0.0.2}]\n");
     }
 
     @ParameterizedTest
