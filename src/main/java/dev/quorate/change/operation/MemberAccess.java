@@ -2,6 +2,7 @@ package dev.quorate.change.operation;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
@@ -15,8 +16,11 @@ public enum MemberAccess {
     /** It may also change the settings with which they start. */
     CONFIGURES;
 
-    /** @throws OperatorException if the owner of the members does not allow {@code operation}, or it would create them */
+    /** @throws OperatorException if the owner of the members does not allow {@code operation}, it would create them, or their settings are not known */
     public static void require(ClusterOperation operation, KnownCluster cluster) {
+        if (operation.access() != READS && !cluster.isNew()) {
+            new AppliedJournal(cluster.clusterDirectory()).requireSound();
+        }
         MemberOwner owner = MemberOwner.of(cluster.spec());
         if (operation.access() == CONFIGURES && !owner.allows(OwnerTask.CONFIGURE)) {
             throw OperatorException.of(

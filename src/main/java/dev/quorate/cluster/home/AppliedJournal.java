@@ -43,6 +43,30 @@ public record AppliedJournal(ClusterDirectory directory) {
         return valid(directory.target()).map(settings::towards).orElse(settings);
     }
 
+    /** The files that exist, and cannot be read. */
+    public List<Path> damaged() {
+        return Stream.concat(
+                        Stream.of(directory.applied(), directory.target()),
+                        memberFiles().stream()
+                                .filter(name -> NodeSpec.isValidName(name) && !name.endsWith(BACKUP))
+                                .map(directory.moves()::resolve))
+                .filter(file -> file.toFile().length() > 0 && valid(file).isEmpty())
+                .toList();
+    }
+
+    /** @throws OperatorException if a file is damaged, because an unapplied edit would then pass for what the members run */
+    public void requireSound() {
+        List<Path> damaged = damaged();
+        if (!damaged.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "%s is damaged or from a newer release, so the settings that the members run are not known"
+                            .formatted(damaged.getFirst()),
+                    "get it back from the hosts with 'cluster adopt %s --update'; if they have no record, undo any unapplied edit of the cluster file, and delete that file"
+                            .formatted(directory.name()));
+        }
+    }
+
     /** The file of an adopted cluster lists all its options. */
     private boolean hasSafeDefaults() {
         return Files.exists(directory.path(StateFile.SAFE_DEFAULTS)) && !Files.exists(directory.adopted());

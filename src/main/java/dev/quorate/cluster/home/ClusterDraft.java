@@ -290,19 +290,43 @@ public record ClusterDraft(KnownCluster cluster) {
     public Map<Path, String> filesWith(String text) {
         Map<Path, String> files = new LinkedHashMap<>();
         for (Path file : List.of(file(), cluster.clusterDirectory().file())) {
-            if (cluster.bases().isEmpty() || !Files.exists(file)) {
+            if (cluster.bases().isEmpty() && file.equals(file()) && isEditedMeanwhile(text)) {
+                files.put(
+                        file,
+                        merged(
+                                file,
+                                text,
+                                Stream.concat(cluster.seen().stream(), texts().stream())
+                                        .toList()));
+            } else if (cluster.bases().isEmpty() || !Files.exists(file)) {
                 files.put(file, text);
             } else if (!texts().equals(List.of(text))) {
-                files.put(file, edited(file, () -> merged(file, text)).orElse(text));
+                files.put(file, edited(file, () -> merged(file, text, texts())).orElse(text));
             }
         }
         return files;
     }
 
+    /** Whether somebody has saved the file since the command has read it, as while a plan waited for its answer. */
+    private boolean isEditedMeanwhile(String text) {
+        return textOf(file())
+                .filter(now -> !cluster.seen().isEmpty()
+                        && !cluster.seen().contains(now)
+                        && !texts().contains(now)
+                        && !now.equals(text))
+                .isPresent();
+    }
+
+    static Optional<String> textOf(Path file) {
+        return Files.isRegularFile(file)
+                ? edited(file, () -> ClusterFile.read(file).text())
+                : Optional.empty();
+    }
+
     /** A command may also undo an edit that it has taken, as when it removes a member that only the draft has. */
-    private String merged(Path file, String text) {
+    private static String merged(Path file, String text, List<String> own) {
         String merged = ClusterFile.read(file).text();
-        for (String earlier : texts()) {
+        for (String earlier : own) {
             merged = new FileEdits(earlier, text).madeIn(merged, _ -> true);
         }
         return merged;

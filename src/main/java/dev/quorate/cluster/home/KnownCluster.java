@@ -45,16 +45,34 @@ import java.util.stream.Stream;
  * @param applied what the members ran when the command began
  * @param bases the text that the command has started from in place of the cluster file, and then that text with each set of edits
  *     that it has taken; empty if it uses that file as it is
+ * @param seen what the cluster file had when it was read, and the texts that the command has made of it before {@code document}
  */
 public record KnownCluster(
         ClusterDocument document,
         ClusterSpec spec,
         ClusterDirectory clusterDirectory,
         AppliedSettings applied,
-        List<String> bases) {
+        List<String> bases,
+        List<String> seen) {
 
     public KnownCluster {
         bases = List.copyOf(bases);
+        seen = List.copyOf(seen);
+    }
+
+    KnownCluster(
+            ClusterDocument document,
+            ClusterSpec spec,
+            ClusterDirectory clusterDirectory,
+            AppliedSettings applied,
+            List<String> bases) {
+        this(
+                document,
+                spec,
+                clusterDirectory,
+                applied,
+                bases,
+                ClusterDraft.textOf(document.file()).stream().toList());
     }
 
     public KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDirectory clusterDirectory) {
@@ -112,7 +130,7 @@ public record KnownCluster(
     KnownCluster taking(String text) {
         KnownCluster edited = with(_ -> new ClusterText(text));
         List<String> all = Stream.concat(bases.stream(), Stream.of(text)).toList();
-        return new KnownCluster(edited.document, edited.spec, clusterDirectory, applied, all);
+        return new KnownCluster(edited.document, edited.spec, clusterDirectory, applied, all, seen);
     }
 
     /** The same settings, with the records as they are now. */
@@ -123,7 +141,8 @@ public record KnownCluster(
                 now.inPhase(document),
                 clusterDirectory,
                 now,
-                bases.isEmpty() ? List.of() : List.of(document.text()));
+                bases.isEmpty() ? List.of() : List.of(document.text()),
+                seen);
         return applied.safeDefaults() ? read.toCreate() : read;
     }
 
@@ -138,7 +157,7 @@ public record KnownCluster(
             return this;
         }
         AppliedSettings safe = applied.withSafeDefaults();
-        return new KnownCluster(document, safe.inPhase(document), clusterDirectory, safe, bases);
+        return new KnownCluster(document, safe.inPhase(document), clusterDirectory, safe, bases, seen);
     }
 
     /** @throws OperatorException if the cluster is new and its file has no version, which stands for an old release */
@@ -160,7 +179,7 @@ public record KnownCluster(
     /** The same cluster in another phase of a switch to TLS. */
     public KnownCluster during(TlsSwitch change) {
         return new KnownCluster(
-                document, applied.meaning(document, Optional.of(change)), clusterDirectory, applied, bases);
+                document, applied.meaning(document, Optional.of(change)), clusterDirectory, applied, bases, seen);
     }
 
     /** The same cluster, whose hosts show the phase of {@code change} instead of the recorded one. */
@@ -170,13 +189,14 @@ public record KnownCluster(
                 applied.meaning(document, Optional.of(change)),
                 clusterDirectory,
                 applied.during(change),
-                bases);
+                bases,
+                seen);
     }
 
     /** The same cluster after a switch to TLS. */
     public KnownCluster switched() {
         return new KnownCluster(
-                document, applied.meaning(document, Optional.empty()), clusterDirectory, applied, bases);
+                document, applied.meaning(document, Optional.empty()), clusterDirectory, applied, bases, seen);
     }
 
     /**
@@ -195,7 +215,7 @@ public record KnownCluster(
                 .madeIn(document.text(), SettingPath::isTuning);
         ClusterDocument rebuilt = ClusterDocument.parse(document.file(), text);
         return rebuilt.faults().isEmpty()
-                ? new KnownCluster(rebuilt, applied.inPhase(rebuilt), clusterDirectory, applied, List.of(text))
+                ? new KnownCluster(rebuilt, applied.inPhase(rebuilt), clusterDirectory, applied, List.of(text), seen)
                 : this;
     }
 
@@ -221,7 +241,10 @@ public record KnownCluster(
         if (!changed.faults().isEmpty()) {
             throw refusal.apply(changed.faults());
         }
-        return new KnownCluster(changed, applied.inPhase(changed), clusterDirectory, applied, bases);
+        List<String> earlier = Stream.concat(seen.stream(), Stream.of(document.text()))
+                .distinct()
+                .toList();
+        return new KnownCluster(changed, applied.inPhase(changed), clusterDirectory, applied, bases, earlier);
     }
 
     private OperatorException invalidChange(List<Finding> faults) {

@@ -7,8 +7,11 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterFile;
@@ -369,5 +372,30 @@ class ClusterDraftTest {
         assertThat(running().spec().members())
                 .map(member -> running().unverified(member).isPresent())
                 .containsExactly(false, true);
+    }
+
+    @Test
+    void aDraftedAuthorityIsNoSettingOfThisMachine() throws IOException {
+        KnownCluster cluster = beside(APPLIED + "certificates:\n  authority:\n    import: /new/ca\n");
+
+        assertThat(cluster.document().text()).isEqualTo(APPLIED);
+    }
+
+    @Test
+    void anEditThatIsSavedWhileAPlanWaitsStays() throws IOException {
+        KnownCluster waiting = drafted(APPLIED + LIMIT);
+        String later = APPLIED + LIMIT.replace("2000", "3000") + "# see the ticket\n";
+        Files.writeString(directory.file(), later);
+
+        assertThat(waiting.draft().filesWith(waiting.document().text())).containsEntry(directory.file(), later);
+    }
+
+    @Test
+    void damagedAppliedSettingsStopAChange() throws IOException {
+        Files.writeString(directory.applied(), APPLIED + "of-a-later-release: 1\n");
+        KnownCluster cluster = beside(APPLIED + LIMIT);
+
+        assertThatThrownBy(() -> MemberAccess.require(new ClusterUp(PlanOptions.NONE), cluster))
+                .hasMessageContaining("applied.yaml is damaged");
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.cluster;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.runner.MemberChanges;
+import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.shared.ClusterAccess;
@@ -67,7 +68,9 @@ record CopyUpdater(MemberChanges changes, ClusterAccess access) {
             invocation.note(
                     "warning: cannot reach %s, which may know of later changes".formatted(String.join(", ", unasked)));
         }
-        boolean current = found.unseen().isEmpty() && !invocation.given(FROM);
+        boolean current = found.unseen().isEmpty()
+                && !invocation.given(FROM)
+                && new AppliedJournal(cluster.clusterDirectory()).damaged().isEmpty();
         if (!found.unseen().isEmpty()) {
             found.statement().lines().forEach(invocation::note);
         }

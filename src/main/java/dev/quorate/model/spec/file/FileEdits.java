@@ -73,7 +73,10 @@ public record FileEdits(String before, String after) {
                     path.startsWith(PEER_CA) && shared.stream().anyMatch(each -> each.startsWith(PEER_CA));
             // The hosts do not share secrets, so a colleague adds those that the members already have.
             boolean otherSecret = path.isOption() && !old.get(path).isEmpty();
-            if (ofOtherHost || ofOtherAuthority || otherSecret || path.isIn("name")) {
+            boolean newAuthority = path.isIn("certificates")
+                    && path.keys().getLast().equals("import")
+                    && old.get(path).isEmpty();
+            if (ofOtherHost || ofOtherAuthority || newAuthority || otherSecret || path.isIn("name")) {
                 return false;
             }
             return !shared.contains(path)
