@@ -161,8 +161,8 @@ public final class AuthorityRotation {
      *     create it and choose its passphrase
      */
     public void prepare(AuthorityRequest request) {
+        requirePreparable();
         if (!next.hasAuthority()) {
-            requirePlainKey();
             next.ensureAuthority(request);
         }
         if (isOpen()) {
@@ -177,8 +177,9 @@ public final class AuthorityRotation {
         }
     }
 
-    private void requirePlainKey() {
-        if (PemFiles.isEncryptedKey(store.authorityKeyFile())) {
+    /** @throws OperatorException if the operator must create the new CA, because only the operator can give it a passphrase */
+    public void requirePreparable() {
+        if (!next.hasAuthority() && PemFiles.isEncryptedKey(store.authorityKeyFile())) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "the CA key is encrypted, so the key of the new CA should be encrypted too",

@@ -42,14 +42,22 @@ record RecoveredCluster(EndpointStatus status, List<Member> list) {
         return hasLeader() && list.stream().noneMatch(member -> node.isCalled(member.name()));
     }
 
-    /** A restore raises the revision. A recovery in place keeps the IDs, and continues the log in a later term. */
+    /** A restore raises the revision. A recovery in place keeps the IDs, and continues the log in a later term. A removal keeps the other members. */
     boolean hasReplaced(DataDirectory data) {
         ResponseHeader header = status.header();
         if (header.clusterId() != data.clusterId()) {
             return header.revision() - data.revision() > ClusterRecord.RAISED;
         }
-        return status.raftTerm() > data.lastTerm()
+        return (status.raftTerm() > data.lastTerm() || hasMajorityOf(data))
                 && header.revision() >= data.revision()
                 && list.stream().noneMatch(member -> member.id() == data.memberId());
+    }
+
+    private boolean hasMajorityOf(DataDirectory data) {
+        long kept = data.database().stream()
+                .flatMap(database -> database.cluster().members().stream())
+                .filter(known -> list.stream().anyMatch(member -> member.id() == known.id()))
+                .count();
+        return kept > data.voters() / 2;
     }
 }

@@ -159,8 +159,7 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline, Consume
 
     private StepState.Blocked leftBehind() {
         return new StepState.Blocked(
-                "the cluster has continued without %s, which could form a second cluster with its old data"
-                        .formatted(node.name()),
+                "the cluster has continued without %s, which must not start with its old data".formatted(node.name()),
                 Hint.diagnose("run 'recover' to see how to add the member again"));
     }
 

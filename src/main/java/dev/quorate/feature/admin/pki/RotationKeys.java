@@ -30,6 +30,7 @@ record RotationKeys(ClusterSpec spec, PkiStore store, AuthorityRotation rotation
         if (rotation.isAdopted()) {
             return;
         }
+        rotation.requirePreparable();
         for (CertificateRequest request : ClusterAuthority.ofClients(spec).requests()) {
             if (store.find(request.name())
                     .filter(each -> isRevoked(each) || isLeftOut(each))

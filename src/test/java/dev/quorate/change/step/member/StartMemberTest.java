@@ -1,7 +1,5 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.cluster.node.MemberAliases;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +17,7 @@ import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Polling;
+import dev.quorate.cluster.node.MemberAliases;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
@@ -43,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -214,7 +214,8 @@ class StartMemberTest {
                 down.polling(),
                 down.exclusions(),
                 name -> Stream.of(members).filter(node -> node.isCalled(name)).findFirst(),
-                down.rootLogin(), new MemberAliases(Optional.empty()));
+                down.rootLogin(),
+                new MemberAliases(Optional.empty()));
     }
 
     /** The stopped member {@code number}. Its data has the member ID {@code id}, at the peer URL of the member {@code place}. */
@@ -269,7 +270,8 @@ class StartMemberTest {
                 polling,
                 _ -> true,
                 _ -> Optional.empty(),
-                Optional::empty, new MemberAliases(Optional.empty()));
+                Optional::empty,
+                new MemberAliases(Optional.empty()));
         NodeSpec member = NodeSpec.of("etcd2", "10.0.0.2");
 
         for (ServiceStatus.State state : List.of(ServiceStatus.State.STOPPED, ServiceStatus.State.PAUSED)) {
@@ -301,5 +303,21 @@ class StartMemberTest {
                 .filteredOn(found -> found.servesWithout(node))
                 .map(found -> found.hasReplaced(data))
                 .containsExactly(recovered);
+    }
+
+    @Test
+    void aMemberThatWasRemovedInItsOwnTermIsLeftBehind() {
+        var status = new EndpointStatus(new ResponseHeader(7, 1, 60, 2), "3.5.30", 1, 1, 1, 9, 2, 9, false, List.of());
+        List<Member> members = LongStream.of(2, 3, 4)
+                .mapToObj(id -> new Member(id, "etcd" + id, List.of(), List.of(), false))
+                .toList();
+        var data = TestData.of(7, 50, members);
+        List<Member> others = members.stream()
+                .filter(member -> member.id() != data.memberId())
+                .toList();
+
+        assertThat(new RecoveredCluster(status, others).hasReplaced(data)).isTrue();
+        assertThat(new RecoveredCluster(status, others.subList(0, 1)).hasReplaced(data))
+                .isFalse();
     }
 }
