@@ -4,7 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
-import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -144,7 +144,9 @@ class ArchitectureTest {
         "com.hierynomus, adapter.remote.ssh",
         "org.bouncycastle, adapter.x509",
         "org.yaml.snakeyaml, model.spec",
-        "org.apache.commons, format.snapshot",
+        "org.apache.commons.compress, format.snapshot",
+        "org.apache.commons.io, base.files",
+        "com.github.difflib, cluster.files",
         "io.airlift, format.snapshot",
     })
     void libraryIsSealedInOnePackage(String library, String home) {
@@ -159,12 +161,12 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource({
-        "org.jline, console.terminal, kernel.output.DisplayWidth, utils.WCWidth",
+        "org.jline, console.terminal, kernel.output.DisplayWidth base.failure.Nearest, utils.WCWidth utils.Levenshtein",
         "com.google.protobuf, adapter.etcd.grpc, kernel.output.ProtobufMessage, CodedOutputStream",
     })
     void libraryIsSealedButForOneUtility(String library, String home, String user, String utility) {
-        DescribedPredicate<JavaClass> isUser =
-                DescribedPredicate.describe(user, each -> each.getName().equals("dev.quorate." + user));
+        DescribedPredicate<JavaClass> isUser = DescribedPredicate.describe(
+                user, each -> each.getName().matches("dev.quorate.(" + user.replace(' ', '|') + ")"));
 
         noClasses()
                 .that(not(inPackage(home).or(isUser)))
@@ -175,7 +177,8 @@ class ArchitectureTest {
         noClasses()
                 .that(isUser)
                 .should()
-                .dependOnClassesThat(resideInAnyPackage(library + "..").and(not(name(library + "." + utility))))
+                .dependOnClassesThat(resideInAnyPackage(library + "..")
+                        .and(not(nameMatching(library + ".(" + utility.replace(' ', '|') + ")"))))
                 .because("output needs this utility, but neither a terminal nor a connection")
                 .check(PROGRAM);
     }

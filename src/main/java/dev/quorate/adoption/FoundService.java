@@ -1,6 +1,6 @@
 package dev.quorate.adoption;
 
-import dev.quorate.adapter.x509.Periods;
+import dev.quorate.base.time.DurationText;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.model.spec.ServiceSpec.Account;
 import dev.quorate.model.spec.ServiceSpec.Restart;
@@ -56,7 +56,7 @@ record FoundService(FoundUnit unit, FoundHost host) {
         if (value.matches("0s?")) {
             return Optional.of(Duration.ZERO);
         }
-        return Periods.parse(NUMBER.matcher(value).matches() ? value + "s" : value);
+        return DurationText.period(NUMBER.matcher(value).matches() ? value + "s" : value);
     }
 
     /** The service of a unit, if its user has the group, home and shell of the given account. */

@@ -5,23 +5,34 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Durations as the operator reads and types them. */
 public final class DurationText {
 
-    private static final Pattern DAYS = Pattern.compile("(\\d{1,5})d");
+    private static final Pattern DAYS = Pattern.compile("(?:(\\d{1,3})y)?(?:(\\d{1,6})d)?");
 
     private DurationText() {}
 
-    /** A duration in Go's format ({@code 1h30m}, {@code 1.5s}), which may begin with days ({@code 30d}); empty for other text. */
+    /** A duration in Go's format ({@code 1h30m}, {@code 1.5s}), which may begin with years and days ({@code 30d}); empty for other text. */
     public static Optional<Duration> parse(String word) {
         Matcher days = DAYS.matcher(word);
-        if (!days.lookingAt()) {
+        if (!days.lookingAt() || days.end() == 0) {
             return GoDuration.parse(word);
         }
-        Duration whole = Duration.ofDays(Long.parseLong(days.group(1)));
+        Duration whole = Duration.ofDays(365 * number(days.group(1)) + number(days.group(2)));
         String rest = word.substring(days.end());
         return rest.isEmpty() ? Optional.of(whole) : GoDuration.parse(rest).map(whole::plus);
+    }
+
+    private static long number(@Nullable String digits) {
+        return digits == null ? 0 : Long.parseLong(digits);
+    }
+
+    /** Whole seconds, and at least one. A plain number is days, as in openssl's {@code -days}. */
+    public static Optional<Duration> period(String word) {
+        return parse(word.matches("\\d+") ? word + "d" : word)
+                .filter(length -> length.isPositive() && length.getNano() == 0);
     }
 
     /** An age, rounded down to one unit: {@code 45s}, {@code 90m}, {@code 30h}, {@code 3d}. */

@@ -146,7 +146,13 @@ public final class StreamQuestions implements Questions {
 
     /** Whether the first line has a byte order mark of UTF-16, or the zero byte of its first letter. Its lines cannot be read one by one. */
     private static boolean isUtf16(byte[] line) {
-        return line.length > 1 && (line[0] == 0 || line[1] == 0 || (line[0] & line[1] & 0xfe) == 0xfe);
+        if (line.length > 1 && (line[0] == 0 || line[1] == 0)) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "standard input contains NUL bytes, so it is not UTF-8 text",
+                    "send it as UTF-8");
+        }
+        return line.length > 1 && (line[0] & line[1] & 0xfe) == 0xfe;
     }
 
     private static void refuseEndless(ByteArrayOutputStream line) {

@@ -1,12 +1,11 @@
 package dev.quorate.console.script;
 
-import dev.quorate.console.line.Lexer;
-
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.TextFile;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.Lexed;
+import dev.quorate.console.line.Lexer;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.ScriptFlags;
 import dev.quorate.console.line.ScriptVariables;
@@ -94,7 +93,14 @@ public record ScriptReader(CommandChecker lines) {
     private static String text(String name, byte[] bytes) {
         byte[] utf8 = TextFile.asUtf8(bytes);
         refuseNul(name, utf8);
-        return TextFile.withLineFeeds(RawText.of(utf8));
+        String text = RawText.of(utf8);
+        if (text.indexOf('\n') < 0 && text.strip().indexOf('\r') >= 0) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "the lines of script " + name + " end with carriage returns alone",
+                    "save the script with Unix or Windows line endings");
+        }
+        return text;
     }
 
     private static void refuseNul(String name, byte[] bytes) {

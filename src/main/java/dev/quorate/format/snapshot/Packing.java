@@ -1,30 +1,33 @@
 package dev.quorate.format.snapshot;
 
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
+import org.apache.commons.compress.compressors.zstandard.ZstdUtils;
 
 /** The compression and archive formats that a snapshot can be read from. */
 public enum Packing {
-    GZIP(0, "\u001f\u008b"),
-    ZSTD(0, "(\u00b5/\u00fd"),
-    ZIP(0, "PK\3\4"),
-    TAR(257, "ustar");
+    GZIP(GzipCompressorInputStream::matches),
+    ZSTD(ZstdUtils::matches),
+    ZIP(ZipArchiveInputStream::matches),
+    TAR(TarArchiveInputStream::matches);
 
     /** How many bytes identify a format. */
     static final int HEAD = 512;
 
     private static final Pattern SUFFIX = Pattern.compile("\\.(gz|zst|zip|tgz|tar)$");
 
-    private final int offset;
-    private final String magic;
+    @SuppressWarnings("ImmutableEnumChecker") // a static method
+    private final BiPredicate<byte[], Integer> signature;
 
-    Packing(int offset, String magic) {
-        this.offset = offset;
-        this.magic = magic;
+    Packing(BiPredicate<byte[], Integer> signature) {
+        this.signature = signature;
     }
 
     /** The format of {@code file}, by its content; empty for any other file. */
@@ -40,9 +43,9 @@ public enum Packing {
     }
 
     static Optional<Packing> of(byte[] head) {
-        String text = new String(head, StandardCharsets.ISO_8859_1);
+
         return Stream.of(values())
-                .filter(format -> text.startsWith(format.magic, format.offset))
+                .filter(format -> format.signature.test(head, head.length))
                 .findFirst();
     }
 

@@ -18,27 +18,12 @@ class TextFileTest {
                 .isEqualTo(TEXT);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void recognizesTextWithoutAMark(String charset) {
-        byte[] bytes = TEXT.getBytes(Charset.forName(charset));
-
-        assertThat(TextFile.decode(bytes)).isEqualTo(TEXT);
-        assertThat(TextFile.lineWithNul(bytes)).isEmpty();
-    }
-
     @Test
     void leavesBinaryDataAsItIs() {
         byte[] der = {0x30, (byte) 0x82, '\n', 0, (byte) 0xff, 0};
 
         assertThat(TextFile.asUtf8(der)).isEqualTo(der);
         assertThat(TextFile.lineWithNul(der)).hasValue(2);
-    }
-
-    @Test
-    void carriageReturnsEndLinesOnlyIfNothingElseDoes() {
-        assertThat(TextFile.withLineFeeds("a\rb\r")).isEqualTo("a\nb\n");
-        assertThat(TextFile.withLineFeeds("a\rb\n")).isEqualTo("a\rb\n");
     }
 
     @Test

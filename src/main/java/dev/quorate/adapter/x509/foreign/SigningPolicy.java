@@ -3,10 +3,10 @@ package dev.quorate.adapter.x509.foreign;
 import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.adapter.x509.ExtendedKeyUsage;
 import dev.quorate.adapter.x509.KeyUsage;
-import dev.quorate.adapter.x509.Periods;
 import dev.quorate.adapter.x509.Usages;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ public record SigningPolicy(Map<String, Profile> profiles, List<String> mistakes
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Duration> expiry = Periods.parse(text);
+        Optional<Duration> expiry = DurationText.period(text);
         if (expiry.isEmpty()) {
             throw RequestFile.refuse(
                     file,

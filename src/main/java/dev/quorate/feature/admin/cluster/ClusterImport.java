@@ -134,7 +134,7 @@ record ClusterImport(Host local) {
         TextFile.lineWithNul(bytes).ifPresent(number -> {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    source + " is not a text file",
+                    source + " is not UTF-8 text",
                     "line " + number
                             + " contains a NUL byte; specify an inventory, a table or the members' configuration files;"
                             + " save a spreadsheet as CSV first");

@@ -6,9 +6,9 @@ import dev.quorate.adapter.x509.ExtendedKeyUsage;
 import dev.quorate.adapter.x509.KeyType;
 import dev.quorate.adapter.x509.KeyUsage;
 import dev.quorate.adapter.x509.MemberNames;
-import dev.quorate.adapter.x509.Periods;
 import dev.quorate.adapter.x509.Subject;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
 import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.ValueType;
@@ -26,7 +26,7 @@ final class PkiValues {
 
     static final ValueType<Duration> PERIOD = ValueType.of(
             "days",
-            word -> Periods.parse(word)
+            word -> DurationText.period(word)
                     .orElseThrow(() -> new BadValueException("must be a period such as 365, 365d or 8760h")));
 
     static final ValueType<KeyType> KEY_TYPE = choice("key", List.of(KeyType.values()), KeyType::word, KeyType::named);

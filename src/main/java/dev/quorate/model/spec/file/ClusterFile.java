@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.OptionalInt;
 
 /** The file that describes the desired state of a cluster. */
 public final class ClusterFile {
@@ -37,7 +38,14 @@ public final class ClusterFile {
                         file + " is larger than " + (MAX_BYTES >> 20) + " MiB, the maximum for a cluster file",
                         "specify another file with --file");
             }
-            return parse(file, FileText.of(SmallFile.read(file)));
+            byte[] bytes = SmallFile.read(file);
+            if (TextFile.lineWithNul(bytes).equals(OptionalInt.of(1))) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        file + " contains NUL bytes, so it is not UTF-8 text",
+                        "save it as UTF-8");
+            }
+            return parse(file, FileText.of(bytes));
         } catch (NoSuchFileException e) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

@@ -9,11 +9,11 @@ import dev.quorate.adapter.x509.FileNames;
 import dev.quorate.adapter.x509.KeyEncoding;
 import dev.quorate.adapter.x509.KeyType;
 import dev.quorate.adapter.x509.KeyUsage;
-import dev.quorate.adapter.x509.Periods;
 import dev.quorate.adapter.x509.SignatureDigest;
 import dev.quorate.adapter.x509.Subject;
 import dev.quorate.adapter.x509.Usages;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
 import dev.quorate.model.spec.CertificatesSpec.Role;
 import java.time.Duration;
 import java.util.Arrays;
@@ -30,7 +30,7 @@ record RoleReader(Section section) {
     static final String SUBJECT_REMEDY = "use the form /C=CA/O=etcd/CN={member}";
     static final Function<String, Optional<KeyType>> KEY = KeyType::named;
     static final String KEY_REMEDY = "use one of: " + KeyType.words();
-    static final Function<String, Optional<Duration>> VALIDITY = Periods::parse;
+    static final Function<String, Optional<Duration>> VALIDITY = DurationText::period;
 
     /** {@code base}, overridden by the settings in the section. */
     Role read(CertificateProfile profile, Role base) {

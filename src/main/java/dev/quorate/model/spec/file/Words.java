@@ -1,9 +1,9 @@
 package dev.quorate.model.spec.file;
 
 import dev.quorate.adapter.remote.FileAccess;
-import dev.quorate.adapter.x509.Periods;
 import dev.quorate.base.environment.UserHome;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,7 +78,7 @@ final class Words {
         if (milliseconds.matches()) {
             return Optional.of(Duration.ofMillis(Long.parseLong(milliseconds.group(1))));
         }
-        return word.equals("0s") ? Optional.of(Duration.ZERO) : Periods.parse(word);
+        return word.equals("0s") ? Optional.of(Duration.ZERO) : DurationText.period(word);
     }
 
     static Optional<Integer> mode(String word) {

@@ -185,7 +185,7 @@ class ClusterExchangeCommandsTest {
                 .hasMessage(home.resolve("none") + " does not exist");
         assertThatThrownBy(() -> console.run(
                         console.prepare("cluster", "import", "prod", "-").typing("[etcd]\na=b\0c\n")))
-                .hasMessage("standard input is not a text file");
+                .hasMessage("standard input is not UTF-8 text");
         assertThat(console.file("prod")).doesNotExist();
     }
 

@@ -41,7 +41,7 @@ class SavedFilesTest {
                 text.getBytes(StandardCharsets.UTF_8),
                 ("\ufeff" + text.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_8),
                 ("\ufeff" + text.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_16LE),
-                text.getBytes(StandardCharsets.UTF_16BE),
+                text.getBytes(StandardCharsets.UTF_16),
                 text.replace('\n', '\r').getBytes(StandardCharsets.UTF_8),
                 ("# Zürich\n" + text.strip()).getBytes(StandardCharsets.ISO_8859_1));
     }
@@ -112,5 +112,13 @@ class SavedFilesTest {
             assertThat(fault.message()).endsWith("max 50");
             assertThat(fault.position().line()).isEqualTo(5);
         });
+    }
+
+    @Test
+    void namesTheCauseIfUtf16HasNoByteOrderMark() throws IOException {
+        Path file = Files.writeString(home.resolve("cluster.yaml"), CLUSTER, StandardCharsets.UTF_16LE);
+
+        assertThatThrownBy(() -> ClusterFile.read(file)).hasMessageContaining("not UTF-8 text");
+        assertThatThrownBy(() -> imported(file)).hasMessageContaining("not UTF-8 text");
     }
 }
