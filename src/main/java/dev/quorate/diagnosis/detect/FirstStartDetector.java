@@ -1,5 +1,7 @@
 package dev.quorate.diagnosis.detect;
 
+import dev.quorate.diagnosis.settings.ObservedSettings;
+
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.cluster.advice.Action;
@@ -59,7 +61,7 @@ final class FirstStartDetector {
                 .filter(DerivedOptions::discoversMembers)
                 .flatMap(setting -> evidence.members().stream()
                         .flatMap(member -> evidence.settings().effective(member.name(), setting).stream()))
-                .allMatch(entry -> entry.value().isEmpty());
+                .allMatch(entry -> entry.source().equals(ObservedSettings.DEFAULT));
     }
 
     /** The remedy for an error that the right names and URLs would not cure. */

@@ -33,7 +33,7 @@ public record ObservedSettings(
     /** No URL at all is the default, which is localhost too. */
     private static final String LOCAL_URLS = "(https?://(localhost|127[.\\d]+|\\[::1]):\\d+,?)*";
 
-    static final String DEFAULT = "default";
+    public static final String DEFAULT = "default";
     public static final String METRICS = "metrics";
 
     /** Stands for the content of a file, so it has no default. */

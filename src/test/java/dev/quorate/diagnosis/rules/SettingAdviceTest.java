@@ -316,7 +316,9 @@ class SettingAdviceTest {
         var settings = new SettingComparison(List.of(member("etcd1", "discovery-srv", "example.com")), Map.of());
         ClusterEvidence evidence = new BrokenCluster().stopped(failed).evidence();
 
-        assertStartsOver(foundOverSsh(evidence));
+        var other = new SettingComparison(List.of(member("etcd1", "snapshot-count", "5")), Map.of());
+
+ assertStartsOver(foundOverSsh(evidence.with(other)));
         assertThat(foundOverSsh(evidence.with(settings)).advice())
                 .noneMatch(step -> step.action() == Action.START_OVER);
     }
