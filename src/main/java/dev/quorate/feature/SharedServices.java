@@ -111,7 +111,7 @@ public final class SharedServices implements AutoCloseable {
     }
 
     private StateDirectory makeHome() {
-        return StateDirectory.of(environment);
+        return StateDirectory.of(environment).requireKnownFormat();
     }
 
     /** The threads of a plan do not see the session of their command. */

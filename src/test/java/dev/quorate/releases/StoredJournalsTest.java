@@ -10,6 +10,7 @@ import dev.quorate.cluster.home.TlsSwitchRecord;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.model.spec.TlsSwitch;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,5 +53,13 @@ class StoredJournalsTest {
 
     private ClusterDirectory cluster(String name) {
         return new ClusterDirectory(home.resolve("clusters").resolve(name));
+    }
+
+    @Test
+    void theDirectoryOfANewerReleaseIsRefused() throws IOException {
+        Files.writeString(home.resolve("format"), "10\n");
+
+        assertThat(new Program(home).commandFails("cluster show prod").errorText())
+                .contains("newer release");
     }
 }

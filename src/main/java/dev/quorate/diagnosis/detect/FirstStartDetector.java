@@ -1,7 +1,5 @@
 package dev.quorate.diagnosis.detect;
 
-import dev.quorate.diagnosis.settings.ObservedSettings;
-
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.cluster.advice.Action;
@@ -18,6 +16,7 @@ import dev.quorate.diagnosis.repair.RebuildAdvice;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.settings.ObservedSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.DerivedOptions;
 import java.util.List;

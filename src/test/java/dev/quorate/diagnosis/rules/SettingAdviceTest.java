@@ -318,7 +318,7 @@ class SettingAdviceTest {
 
         var other = new SettingComparison(List.of(member("etcd1", "snapshot-count", "5")), Map.of());
 
- assertStartsOver(foundOverSsh(evidence.with(other)));
+        assertStartsOver(foundOverSsh(evidence.with(other)));
         assertThat(foundOverSsh(evidence.with(settings)).advice())
                 .noneMatch(step -> step.action() == Action.START_OVER);
     }
