@@ -11,15 +11,16 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A released version, with what was recorded from its build: a home that it wrote, its commands with their flags, and the JSON
- * fields that it printed. The sandbox in the home has no certificates, which would expire, and no programs or data.
+ * A released version, with a home that its build wrote.
+ * The sandbox in the home has no certificates, which would expire, and no programs or data.
  */
 enum Release {
     FIRST("4a8441b"),
     SECOND("9402d64e"),
     SIXTH("0920c737"),
     SEVENTH("ccd8eb5b"),
-    EIGHTH("8ad4b232");
+    EIGHTH("8ad4b232"),
+    NINTH("7ff327285");
 
     /** Where the home was when it was written. */
     static final String HOME = "/srv/quorate";

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clusters that the release with format 8 left with a draft, or after the first member of a change. No other test uses their loopback networks. */
+/** Clusters that a release left with a draft, or after the first member of a change. No other test uses their loopback networks. */
 @Tag("long")
 class StoredChangesIT {
 
@@ -41,9 +41,13 @@ class StoredChangesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"changing, snapshot-count: 70000", "moving, .3:2390"})
-    void aChangeOfSettingsIsFinished(String name, String setting) throws IOException {
-        createData(name);
+    @CsvSource({
+        "EIGHTH, changing, snapshot-count: 70000",
+        "NINTH, changing, snapshot-count: 70000",
+        "EIGHTH, moving, .3:2390"
+    })
+    void aChangeOfSettingsIsFinished(Release release, String name, String setting) throws IOException {
+        createData(release, name);
         if (name.equals("moving")) {
             run("member update etcd1 --peer-urls http://127.1.3.1:2390 --yes");
         }
@@ -60,7 +64,7 @@ class StoredChangesIT {
 
     @Test
     void anUpgradeIsFinished() throws IOException {
-        createData("upgrading");
+        createData(Release.EIGHTH, "upgrading");
         install("etcd1", EtcdBinaries.V3_6);
         restart();
 
@@ -70,10 +74,11 @@ class StoredChangesIT {
         assertFinished();
     }
 
-    /** That release has also published the draft in the shared record. */
-    @Test
-    void aDraftStaysADraft() throws IOException {
-        createData("drafted");
+    /** The eighth has also published the draft in the shared record. */
+    @ParameterizedTest
+    @CsvSource({"EIGHTH", "NINTH"})
+    void aDraftStaysADraft(Release release) throws IOException {
+        createData(release, "drafted");
         restart();
 
         run("member replace etcd3 --yes");
@@ -92,9 +97,9 @@ class StoredChangesIT {
     }
 
     /** With the first peer URLs, etcd derives the stored IDs. */
-    private void createData(String name) throws IOException {
+    private void createData(Release release, String name) throws IOException {
         cluster = name;
-        Release.EIGHTH.copyHome(home, UnaryOperator.identity());
+        release.copyHome(home, UnaryOperator.identity());
         List<LoggedProcess> members = new ArrayList<>();
         for (String member : MEMBERS) {
             install(member, EtcdBinaries.V3_5);

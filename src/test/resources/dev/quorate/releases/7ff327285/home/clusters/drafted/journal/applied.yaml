@@ -1,0 +1,10 @@
+name: drafted
+members:
+  - {name: etcd1, address: 127.1.13.1}
+  - {name: etcd2, address: 127.1.13.2}
+  - {name: etcd3, address: 127.1.13.3}
+etcd: {version: 3.5.30}
+service: {manager: process}
+configuration:
+  tls: {clients: none, peers: none}
+  options: {snapshot-count: 50000}

@@ -1,0 +1,10 @@
+name: etcd1
+data-dir: /srv/quorate/clusters/drafted/members/etcd1/var/lib/etcd
+listen-peer-urls: http://127.1.13.1:2380
+listen-client-urls: http://127.1.13.1:2379
+initial-advertise-peer-urls: http://127.1.13.1:2380
+advertise-client-urls: http://127.1.13.1:2379
+initial-cluster: "etcd1=http://127.1.13.1:2380,etcd2=http://127.1.13.2:2380,etcd3=http://127.1.13.3:2380"
+initial-cluster-state: existing
+initial-cluster-token: drafted
+snapshot-count: 50000
