@@ -66,6 +66,7 @@ public record Failure(String what, Hint next, ExitCode exitCode, Refusal refusal
                     NO_NODE,
                     NO_ETCD,
                     NOT_LOGGED_IN,
+                    INVALID_TOKEN,
                     WRONG_PASSWORD,
                     NOT_PERMITTED,
                     UNKNOWN_USER,

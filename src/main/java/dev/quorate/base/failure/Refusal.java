@@ -44,6 +44,8 @@ public enum Refusal {
     NO_NODE,
     /** Authentication is enabled, but the client is not logged in. */
     NOT_LOGGED_IN,
+    /** A member does not accept the token of a login. */
+    INVALID_TOKEN,
     WRONG_PASSWORD,
 
     /** The user is logged in but does not have this permission. */

@@ -3,6 +3,7 @@ package dev.quorate.diagnosis.repair;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
@@ -21,6 +22,7 @@ import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.RosterRow;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,7 +49,8 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
             return correct(List.of(member));
         }
         return switch (evidence.conditionOf(member)) {
-            case SERVES, REFUSES, UNSEEN, STOPPED -> List.of(start(member));
+            case REFUSES -> List.of(rejectsToken(member) ? repairs.step(Action.RESTART_MEMBER, name) : start(member));
+            case SERVES, UNSEEN, STOPPED -> List.of(start(member));
             case NO_LEADER, RUNS -> List.of(notTakingPart(member));
             case DAMAGED, FOREIGN, NOT_LISTED ->
                 List.of(rebuild(member.name()).onlyIf(Precondition.Kind.LOG_GONE, lackingLog(List.of(member))));
@@ -79,6 +82,15 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                 && evidence.records().unfinished().stream()
                         .anyMatch(operation -> operation.kind() == UnfinishedOperation.Kind.SHRINK
                                 && operation.member().equals(member.name()));
+    }
+
+    /** A token that a quorum accepts is valid, so the member has lost some of its state in memory. */
+    private boolean rejectsToken(MemberEvidence member) {
+        return evidence.quorum()
+                && member.state()
+                        .flatMap(MemberState::failure)
+                        .filter(failure -> failure.refusal() == Refusal.INVALID_TOKEN)
+                        .isPresent();
     }
 
     /** A node that has joined in its place only needs to be adopted. */

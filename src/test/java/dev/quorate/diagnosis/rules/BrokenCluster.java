@@ -75,6 +75,7 @@ public final class BrokenCluster {
     private final List<EndpointEvidence> endpoints = new ArrayList<>();
     private final List<ExpiredCertificate> expired = new ArrayList<>();
     private Optional<Failure> refusal = Optional.empty();
+    private Failure silence = Failure.of(ExitCode.BAD_CONNECTION, "refused");
     private final List<SizeLog.Entry> seen = new ArrayList<>();
     private Optional<UnfinishedRecovery> recovery = Optional.empty();
     private KubernetesEvidence kubernetes = KubernetesEvidence.NONE;
@@ -336,6 +337,12 @@ public final class BrokenCluster {
         return this;
     }
 
+    /** How the members that are added later fail to give their status. */
+    BrokenCluster failingWith(Failure failure) {
+        silence = failure;
+        return this;
+    }
+
     BrokenCluster refusing(Failure failure) {
         refusal = Optional.of(failure);
         return this;
@@ -468,8 +475,7 @@ public final class BrokenCluster {
         String name = "etcd" + number;
         Endpoint endpoint = new Endpoint("https://10.0.0." + number + ":2379");
         Member member = new Member(number, name, List.of(), List.of(endpoint.text()), false);
-        Optional<Failure> failure =
-                status.isPresent() ? Optional.empty() : Optional.of(Failure.of(ExitCode.BAD_CONNECTION, "refused"));
+        Optional<Failure> failure = status.isPresent() ? Optional.empty() : Optional.of(silence);
         MemberState state = new MemberState(member, Optional.of(endpoint), status, failure, Duration.ofMillis(2));
         members.add(new MemberEvidence(name, Optional.of(state), true, host, problem, findings));
         return this;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Hint;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.diagnosis.evidence.ExpiredCertificate;
 import dev.quorate.diagnosis.result.ClusterCondition;
@@ -260,7 +262,17 @@ class DiagnosisRulesTest {
         expect(
                 new BrokenCluster().refusing(Failure.of(ExitCode.ERROR, "user name is empty")),
                 ClusterCondition.LOCKED_OUT,
-                "recover --user root --context prod");
+                "recover --context prod --user root");
+    }
+
+    @Test
+    void restartsAMemberThatAloneRejectsTheToken() {
+        var rejected = new Failure("invalid auth token", Hint.NONE, ExitCode.ERROR, Refusal.INVALID_TOKEN);
+
+        expect(
+                new BrokenCluster().serving().serving().failingWith(rejected).unanswering(),
+                ClusterCondition.DEGRADED,
+                "cluster restart prod --member etcd3");
     }
 
     @Test

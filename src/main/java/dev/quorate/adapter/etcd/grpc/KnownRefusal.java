@@ -43,7 +43,8 @@ enum KnownRefusal {
     AUTH_OFF("authentication is not enabled", "to enable authentication, run auth enable"),
     INVALID_TOKEN(
             "invalid auth token",
-            "the login has expired; specify --user and --password again, or use another --auth-jwt-token"),
+            "the login has expired; specify --user and --password again, or use another --auth-jwt-token",
+            Refusal.INVALID_TOKEN),
     NO_ROOT_USER("root user does not exist", "run user add root, then user grant-role root root, then auth enable"),
     NO_ROOT_ROLE("root user does not have root role", "run user grant-role root root, then auth enable"),
     MEMBER_NOT_FOUND("member not found", "to see the members, run member list", Refusal.NO_MEMBER),

@@ -155,7 +155,9 @@ record CauseLines(Assessment assessment) {
     private Optional<String> symptom(MemberEvidence member) {
         return switch (assessment.conditionOf(member)) {
             case STOPPED -> Optional.of("etcd is not running");
-            case RUNS -> Optional.of("etcd is running, but is not responding");
+            case RUNS ->
+                Optional.of("etcd is running, but is not responding")
+                        .filter(_ -> assessment.diagnosis().condition() != ClusterCondition.LOCKED_OUT);
             case SILENT, UNSEEN -> Optional.of("it is not responding to this machine");
             case NO_LEADER -> Optional.of("it has no leader");
             case FOREIGN -> Optional.of("it has the data of another cluster");
