@@ -29,7 +29,7 @@ class SecretFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false"})
+    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true"})
     void theSecretIsTheSameInEachEncoding(Charset charset, boolean marked) throws IOException {
         Path file = saved(charset, marked);
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Durations as the operator reads and types them. */
 public final class DurationText {
 
-    private static final Pattern DAYS = Pattern.compile("(?:(\\d{1,3})y)?(?:(\\d{1,6})d)?");
+    private static final Pattern DAYS = Pattern.compile("(?:(\\d{1,6})y)?(?:(\\d{1,6})d)?");
 
     private DurationText() {}
 
@@ -32,7 +32,7 @@ public final class DurationText {
     /** Whole seconds, and at least one. A plain number is days, as in openssl's {@code -days}. */
     public static Optional<Duration> period(String word) {
         return parse(word.matches("\\d+") ? word + "d" : word)
-                .filter(length -> length.isPositive() && length.getNano() == 0);
+                .filter(length -> length.isPositive() && length.toNanosPart() == 0);
     }
 
     /** An age, rounded down to one unit: {@code 45s}, {@code 90m}, {@code 30h}, {@code 3d}. */

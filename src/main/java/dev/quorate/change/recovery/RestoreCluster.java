@@ -5,6 +5,7 @@ import dev.quorate.backup.snapshot.RestoreInput;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.change.clients.PatroniNotice;
@@ -113,7 +114,8 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "%s has the data of a cluster that has had a leader".formatted(node.name()),
-                    "omit --empty to keep that data, or run 'recover' to see the alternatives");
+                    Hint.fix("omit --empty to keep that data")
+                            .plus(", or ", Hint.diagnose("run 'recover' to see the alternatives")));
         }
         return node;
     }

@@ -66,11 +66,7 @@ record EndpointAnswers(
             if (depth.hosts() && assessed.revisionDirectory(state).isPresent()) {
                 new LastWrite(assessed.revisionDirectory().orElseThrow()).update(client, state);
             }
-            try (var paths = Pending.of(
-                            true,
-                            () -> state.quorum()
-                                    ? new ClientPaths(client, assessed.settings(), state).tryAll()
-                                    : List.<PathTrial>of());
+            try (var paths = Pending.of(true, new ClientPaths(client, assessed.settings(), state)::tryAll);
                     // Traffic is measured only if all serve, and must not include our own requests.
                     var read = Pending.of(
                             !state.allServe() && !depth.routine(),

@@ -35,13 +35,20 @@ class StreamQuestionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false", "UTF-16BE, false"})
+    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true"})
     void secretsAreTheSameInEachEncoding(Charset charset, boolean marked) {
         byte[] bytes = ((marked ? "\ufeff" : "") + "password\u4e0a\r\nsecond\r\n").getBytes(charset);
         StreamQuestions questions = new StreamQuestions(new ByteArrayInputStream(bytes), false);
 
         assertThat(new String(questions.readSecret(""))).isEqualTo("password\u4e0a");
         assertThat(new String(questions.readSecret(""))).isEqualTo("second");
+    }
+
+    @Test
+    void utf16WithoutAMarkIsNoSecret() {
+        var in = new ByteArrayInputStream("password\r\n".getBytes(StandardCharsets.UTF_16LE));
+
+        assertThatThrownBy(() -> new StreamQuestions(in, false).readSecret("")).hasMessageContaining("not UTF-8 text");
     }
 
     @Test

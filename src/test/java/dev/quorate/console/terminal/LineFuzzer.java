@@ -16,7 +16,6 @@ import dev.quorate.console.line.Lexed;
 import dev.quorate.console.line.Lexer;
 import dev.quorate.console.line.LinePart;
 import dev.quorate.console.line.SafeText;
-import dev.quorate.console.line.ScriptSyntax;
 import dev.quorate.console.line.ScriptVariables;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.line.Word;
@@ -185,8 +184,7 @@ public final class LineFuzzer implements Fuzzer {
         complete(line, cursor);
         accept(line);
         assertThat(text.of(line, SecretRule.DEFAULT)).isNotNull();
-        read(line, ScriptSyntax.CURRENT, round);
-        read(line, ScriptSyntax.FIRST, round);
+        read(line, round);
         assertThat(Files.deleteIfExists(thrown))
                 .as("the fence caught something")
                 .isFalse();
@@ -277,11 +275,10 @@ public final class LineFuzzer implements Fuzzer {
         }
     }
 
-    private void read(String line, ScriptSyntax syntax, FuzzRound round) {
+    private void read(String line, FuzzRound round) {
         ScriptVariables variables = new ScriptVariables(Map.of("x", "a b;>'"), Map.of());
         try {
             new ScriptReader(new CommandChecker(binder, () -> false, SecretReferences.in(Map.of())))
-                    .in(syntax)
                     .read("-c", line, variables, fault -> round.shown(Visible.text(fault)));
         } catch (OperatorException e) {
             round.shown(Visible.text(String.valueOf(e.getMessage())));

@@ -10,6 +10,10 @@ public record ClusterText(String text) {
 
     /** This text with one more member, after the last. */
     public ClusterText withMember(NodeSpec member) {
+        if (!settings().below(SettingPath.MEMBERS.child(member.name())).values().isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT, "the cluster file already has a member named \"" + member.name() + "\"");
+        }
         FileSettings added = FileSettings.of("members:\n" + SpecWriter.member(member));
         return with(settings().with(added.values().keySet(), added));
     }

@@ -175,17 +175,19 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
         OmittedKeys.of(invocation).requireSalvage(invocation.get(SALVAGE));
         KnownCluster cluster = onNewHosts(invocation, ClusterDraft::takeIfRebuilding);
         Optional<String> from = source(invocation, cluster);
+        Optional<NodeSpec> survivor = invocation.get(IN_PLACE).map(cluster::member);
         if (invocation.get(EMPTY)) {
             try (var restore = new RestoreCluster(RestoreSource.empty(cluster), recovery(invocation, cluster))) {
                 run(invocation, cluster, restore);
             }
-            return;
-        }
-        Optional<NodeSpec> survivor = invocation.get(IN_PLACE).map(cluster::member);
-        if (survivor.isPresent()) {
+        } else if (survivor.isPresent()) {
             forceInPlace(invocation, cluster, survivor.get());
-            return;
+        } else {
+            forceFromData(invocation, cluster, from);
         }
+    }
+
+    private void forceFromData(Invocation invocation, KnownCluster cluster, Optional<String> from) throws Exception {
         try (WorkDirectory work = WorkDirectory.in(shared.stateDirectory())) {
             var salvage = Optional.of(new PageSalvage(
                     shared.thisMachine(), work.path(), invocation.get(SALVAGE), OmittedKeys.of(invocation)));
@@ -195,6 +197,17 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
 
     private static Optional<String> source(Invocation invocation, KnownCluster cluster) {
         Optional<String> from = invocation.get(FROM).map(cluster::member).map(NodeSpec::name);
+        requireOneSource(invocation);
+        if (from.filter(invocation.get(WITHOUT)::contains).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--without excludes " + from.get() + ", but its data is to be used",
+                    "remove it from --without");
+        }
+        return from;
+    }
+
+    private static void requireOneSource(Invocation invocation) {
         for (Flag<?> alone : List.of(IN_PLACE, EMPTY)) {
             for (Flag<?> other : List.of(FROM, SALVAGE, EMPTY)) {
                 if (!alone.equals(other) && isSet(invocation, alone) && isSet(invocation, other)) {
@@ -205,13 +218,6 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
                 }
             }
         }
-        if (from.filter(invocation.get(WITHOUT)::contains).isPresent()) {
-            throw OperatorException.of(
-                    ExitCode.BAD_ARGUMENTS,
-                    "--without excludes " + from.get() + ", but its data is to be used",
-                    "remove it from --without");
-        }
-        return from;
     }
 
     private static boolean isSet(Invocation invocation, Flag<?> flag) {
