@@ -2,6 +2,7 @@ package dev.quorate.console.run;
 
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.files.BlockOutputStream;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.kernel.output.Pager;
 import dev.quorate.kernel.output.PagerClosedException;
 import dev.quorate.kernel.output.RowCounter;
@@ -12,6 +13,7 @@ import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param rows of the terminal
  */
 public record ExternalPager(String command, int columns, int rows) implements Pager {
+
+    private static final Duration FOR_SIGNAL = Duration.ofMillis(300);
 
     /** Quits if all fits, passes colours on, leaves the text on the screen, and ends with Ctrl-C. */
     private static final String LESS_OPTIONS = "-FRXK";
@@ -146,7 +150,10 @@ public record ExternalPager(String command, int columns, int rows) implements Pa
             try (SystemShell reading = pager;
                     ShellPipe rest = pipe) {
                 rest.end();
-                reading.join();
+                if (reading.join() != 0) {
+                    // Ctrl-C can end the pager before it reaches the console, and must not cancel the next line.
+                    Sleeper.real().sleep(FOR_SIGNAL);
+                }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new Interruption(e);
