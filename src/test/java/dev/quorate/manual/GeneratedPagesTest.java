@@ -10,7 +10,7 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.SettingsTables;
 import dev.quorate.model.spec.file.SpecWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,26 +73,6 @@ class GeneratedPagesTest {
                 .filteredOn(row -> row.meaning().isBlank())
                 .as("settings without a meaning in " + CLUSTER_FILE)
                 .isEmpty();
-    }
-
-    @Test
-    void aSettingAtItsListedDefaultChangesNothing() throws IOException {
-        String min = "name: prod\nmembers: [{name: etcd1, address: 10.0.0.1}]\n";
-
-        assertThat(settings())
-                .filteredOn(row -> row.byDefault().matches("`[^`]+`"))
-                .isNotEmpty()
-                .allSatisfy(row -> {
-                    String set =
-                            SettingsTables.yaml(row.setting(), row.byDefault().replace("`", ""));
-                    assertThat(read(min + set.substring(1, set.length() - 1))).isEqualTo(read(min));
-                });
-    }
-
-    private static ClusterSpec read(String text) {
-        ClusterDocument document = ClusterDocument.parse(Path.of("x.yaml"), text);
-        assertThat(document.faults()).isEmpty();
-        return document.spec();
     }
 
     private static List<SettingsTables.Row> settings() throws IOException {

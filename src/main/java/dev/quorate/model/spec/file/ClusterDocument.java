@@ -33,7 +33,7 @@ public record ClusterDocument(
         boolean unreadable = node.isEmpty() && !reading.faults().isEmpty();
         Reading details = unreadable ? new Reading() : reading;
         Section root = Section.root(node.orElse(null), details);
-        ClusterSpec spec = SpecReader.read(root);
+        ClusterSpec spec = ClusterKeys.ALL.read(root, null, ClusterKeys.BASE);
         Contradictions.find(spec, details);
         return new ClusterDocument(file, text, spec, reading.faults(), reading.remarks(), reading.locations());
     }

@@ -14,7 +14,7 @@ public record ClusterText(String text) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT, "the cluster file already has a member named \"" + member.name() + "\"");
         }
-        FileSettings added = FileSettings.of("members:\n" + SpecWriter.member(member));
+        FileSettings added = FileSettings.of(SpecWriter.member(member));
         return with(settings().with(added.values().keySet(), added));
     }
 

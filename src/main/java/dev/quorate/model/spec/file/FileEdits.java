@@ -2,7 +2,6 @@ package dev.quorate.model.spec.file;
 
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * What differs between two texts of a cluster file, setting by setting, so that the same edits can be made in a third.
@@ -13,9 +12,6 @@ public record FileEdits(String before, String after) {
     private static final SettingPath VERSION = SettingPath.of("etcd", "version");
     private static final SettingPath SOURCE = SettingPath.of("etcd", "source");
     private static final SettingPath PEER_CA = SettingPath.of("certificates", "peer-authority");
-
-    /** Shared settings that say how Quorate does its work, and not what a member runs. */
-    private static final Pattern OF_TOOLS = Pattern.compile("etcd/programs|service/helper-image|members/[^/]+/managed");
 
     /** The edited settings that have an effect only when they are applied to the members. */
     public List<SettingPath> ofMembers() {
@@ -79,8 +75,7 @@ public record FileEdits(String before, String after) {
             if (ofOtherHost || ofOtherAuthority || newAuthority || otherSecret || path.isIn("name")) {
                 return false;
             }
-            return !shared.contains(path)
-                    || OF_TOOLS.matcher(String.join("/", path.keys())).matches();
+            return !shared.contains(path) || ClusterKeys.scopeOf(path) == FileKey.Scope.SHARED;
         };
     }
 }

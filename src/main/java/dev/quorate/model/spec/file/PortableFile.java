@@ -23,12 +23,9 @@ public record PortableFile(String text) {
     private static final String PRESENT = "present";
 
     private static final Pattern HOST = Pattern.compile("members/[^/]+/host");
-    private static final Pattern LOCAL =
-            Pattern.compile("name|(members/[^/]+/)?ssh/.*|members/[^/]+/(host|container/endpoint)"
-                    + "|certificates/[^/]+/(import|file|key-file)|service/(kubeconfig|context)");
 
     private static boolean isLocal(SettingPath path, FileSettings all) {
-        return LOCAL.matcher(String.join("/", path.keys())).matches()
+        return ClusterKeys.scopeOf(path) == FileKey.Scope.LOCAL
                 || (path.isOption() && SettingEntry.hasSecret(path.keys().getLast(), all.get(path)));
     }
 

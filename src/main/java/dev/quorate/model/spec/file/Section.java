@@ -8,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -118,6 +117,11 @@ final class Section {
         return values.containsKey(key);
     }
 
+    /** Like {@link #has}, for a key that is not read otherwise. */
+    boolean knows(String key) {
+        return node(key) != null;
+    }
+
     /** All keys, for a section that allows any key. */
     List<String> anyKeys() {
         known.addAll(values.keySet());
@@ -151,10 +155,6 @@ final class Section {
         return scalar(key).map(ScalarNode::getValue);
     }
 
-    String text(String key, String byDefault) {
-        return text(key).orElse(byDefault);
-    }
-
     /** A text that must be set. If it is missing, a fault is reported and the result is empty. */
     String required(String key, String remedy) {
         Optional<String> text = text(key).filter(value -> !value.isBlank());
@@ -177,25 +177,28 @@ final class Section {
         }
         Optional<T> value = parser.apply(text.get());
         if (value.isEmpty()) {
-            fault(key, "\"" + text.get() + "\" is not a valid value for " + path(key), expected);
+            fault(key, invalid(key, text.get()), expected);
         }
         return value;
     }
 
-    <T> T value(String key, Function<String, Optional<T>> parser, String expected, T byDefault) {
-        return value(key, parser, expected).orElse(byDefault);
+    /** Like {@link #value}, for a list. Invalid items are left out. */
+    <T> Optional<List<T>> values(String key, Function<String, Optional<T>> parser, String expected) {
+        return texts(key).map(texts -> {
+            List<T> values = new ArrayList<>();
+            for (int index = 0; index < texts.size(); index++) {
+                Optional<T> value = parser.apply(texts.get(index));
+                value.ifPresent(values::add);
+                if (value.isEmpty()) {
+                    fault(key, index, invalid(key, texts.get(index)), expected);
+                }
+            }
+            return values;
+        });
     }
 
-    OptionalInt number(String key, Function<String, Optional<Integer>> parser, String expected) {
-        return value(key, parser, expected).map(OptionalInt::of).orElseGet(OptionalInt::empty);
-    }
-
-    /** One of the constants of {@code type}, written as {@link Words#of} writes it. */
-    <E extends Enum<E>> Optional<E> choice(String key, Class<E> type) {
-        Map<String, E> constants = new LinkedHashMap<>();
-        List.of(type.getEnumConstants()).forEach(constant -> constants.put(Words.of(constant), constant));
-        String expected = "use one of: " + String.join(", ", constants.keySet());
-        return value(key, word -> Optional.ofNullable(constants.get(word)), expected);
+    private String invalid(String key, String text) {
+        return "\"" + text + "\" is not a valid value for " + path(key);
     }
 
     /** A text or a list of texts. */
@@ -229,10 +232,6 @@ final class Section {
             }
         }
         return texts;
-    }
-
-    List<String> texts(String key, List<String> byDefault) {
-        return texts(key).orElse(byDefault);
     }
 
     void fault(String key, String message, String remedy) {

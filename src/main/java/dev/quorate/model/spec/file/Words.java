@@ -9,19 +9,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses and formats the values of a cluster file. */
+/** The types of values that several settings have. */
 final class Words {
-
-    static final String ABSOLUTE_PATH = "specify an absolute path such as /etc/etcd";
-    static final String PERIOD = "specify a duration such as 5s, 90d or 43800h; a number without a unit means days";
-    static final String DELAY = "specify a duration such as 5s or 2m; a number without a unit means seconds";
-    static final String PORT = "specify a port from 1 to 65535";
-    static final String NODE_FILE = "specify a file name such as server.crt, or an absolute path";
-    static final String TRUTH = "use true or false";
 
     private static final String HOME = UserHome.ofThisProcess().toString();
     private static final Pattern NOT_A_FILE = Pattern.compile("-.*|.*/|(?:.*/)?\\.{1,2}(?:/.*)?|.*[\"'\\\\$%`].*");
@@ -30,13 +24,37 @@ final class Words {
     private static final Pattern OCTAL = Pattern.compile("0?o?[0-7]{3}");
     private static final Pattern OWNER = Pattern.compile("([A-Za-z_][A-Za-z0-9_.-]*)(?::([A-Za-z_][A-Za-z0-9_.-]*))?");
 
+    static final WordFormat<String> TEXT = WordFormat.where(_ -> true, "");
+    static final WordFormat<Boolean> TRUTH = new WordFormat<>(Words::truth, "use true or false", String::valueOf);
+    static final WordFormat<Integer> PORT = WordFormat.of(
+            word -> number(word).filter(port -> port >= 1 && port <= 65_535), "specify a port from 1 to 65535");
+    static final WordFormat<Path> ABSOLUTE_PATH =
+            WordFormat.of(word -> path(word).filter(Path::isAbsolute), "specify an absolute path such as /etc/etcd");
+    static final WordFormat<String> ACCOUNT =
+            WordFormat.matching("[A-Za-z_][A-Za-z0-9_.-]*\\$?", "write the name of a user or a group");
+
+    /** A file on the hosts, relative to the certificate directory unless absolute. */
+    static final WordFormat<String> NODE_FILE = WordFormat.where(
+            NOT_A_FILE.asMatchPredicate().negate(), "specify a file name such as server.crt, or an absolute path");
+
+    static final WordFormat<Duration> DELAY = new WordFormat<>(
+            Words::delay,
+            "specify a duration such as 5s or 2m; a number without a unit means seconds",
+            Words::delayText);
+    static final WordFormat<Duration> PERIOD = new WordFormat<>(
+            DurationText::period,
+            "specify a duration such as 5s, 90d or 43800h; a number without a unit means days",
+            length -> length.toHours() % 24 == 0 && length.toMinutesPart() == 0
+                    ? length.toDays() + "d"
+                    : delayText(length));
+
     private Words() {}
 
     static String of(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    static Optional<Boolean> truth(String word) {
+    private static Optional<Boolean> truth(String word) {
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> Optional.of(true);
             case "false", "no", "off" -> Optional.of(false);
@@ -48,10 +66,6 @@ final class Words {
         return Optional.of(word).filter(text -> NUMBER.matcher(text).matches()).map(Integer::valueOf);
     }
 
-    static Optional<Integer> port(String word) {
-        return number(word).filter(port -> port >= 1 && port <= 65_535);
-    }
-
     /** A path on this machine; {@code ~/} at its beginning stands for the home directory. */
     static Optional<Path> path(String word) {
         try {
@@ -61,16 +75,7 @@ final class Words {
         }
     }
 
-    static Optional<Path> absolutePath(String word) {
-        return path(word).filter(Path::isAbsolute);
-    }
-
-    /** A file on the hosts, relative to the certificate directory unless absolute. */
-    static Optional<String> nodeFile(String word) {
-        return Optional.of(word).filter(text -> !NOT_A_FILE.matcher(text).matches());
-    }
-
-    static Optional<Duration> delay(String word) {
+    private static Optional<Duration> delay(String word) {
         if (NUMBER.matcher(word).matches()) {
             return Optional.of(Duration.ofSeconds(Long.parseLong(word)));
         }
@@ -109,8 +114,17 @@ final class Words {
         };
     }
 
-    /** Accepts the words that match {@code pattern}. */
-    static Function<String, Optional<String>> matching(String pattern) {
-        return word -> Optional.of(word).filter(text -> text.matches(pattern));
+    private static String delayText(Duration length) {
+        if (length.toMillisPart() > 0) {
+            return length.toMillis() + "ms";
+        }
+        return length.toSeconds() % 3600 == 0 && !length.isZero() ? length.toHours() + "h" : length.toSeconds() + "s";
+    }
+
+    static WordFormat<OptionalInt> optional(WordFormat<Integer> number) {
+        return new WordFormat<>(
+                word -> number.parser().apply(word).map(OptionalInt::of),
+                number.expected(),
+                value -> value.isPresent() ? Integer.toString(value.getAsInt()) : "");
     }
 }

@@ -52,7 +52,7 @@ class MemberOverridesTest {
         options: {no-such-flag: 1} | has no option no-such-flag
         service: {manager: process} | must be a systemd unit
         unset-options: [data-dir] | the option data-dir is required for every member
-        unset-options: [nonsense] | etcd has no option nonsense
+        unset-options: [nonsense] | write the name of a flag of etcd
         """)
     void refusesWhatAMemberCannotOverride(String setting, String fault) {
         assertThat(parse(FILE.formatted(setting)).faults())

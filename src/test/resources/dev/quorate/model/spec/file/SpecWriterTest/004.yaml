@@ -113,6 +113,6 @@ firewall:
 # ETCDCTL_* variables for login shells on the hosts.
 # profile:
 #   file: /etc/profile.d/etcdctl.sh
-#   client: member                            # or one of certificates.clients
-#   users: [ops]                              # users who can read the client key, in addition to root
-#   group: etcdctl                            # the group that these users are added to
+#   client: member                              # member, or one of certificates.clients
+#   # users: [ops]                              # users who can read the client key, in addition to root
+#   # group: etcdctl                            # the group that these users are added to
