@@ -6,6 +6,7 @@ import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.List;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1Primitive;
@@ -71,12 +72,25 @@ public final class PrivateKeys {
     /** @throws GeneralSecurityException if the content is not a key of a supported algorithm */
     static PrivateKey decode(Pem block) throws GeneralSecurityException {
         try {
-            return switch (block.type()) {
-                case "RSA PRIVATE KEY" -> fromInfo(wrap(rsa(), block.content()));
-                case "EC PRIVATE KEY" -> fromInfo(wrap(curveOf(block.content()), block.content()));
-                default -> fromInfo(block.content());
+            return fromInfo(pkcs8(block, List.of()));
+        } catch (RuntimeException e) { // Bouncy Castle throws various exceptions for damaged input
+            throw new GeneralSecurityException(e);
+        }
+    }
+
+    /**
+     * The unencrypted {@code key} in PKCS#8, the only encoding that the JDK reads.
+     *
+     * @param blocks of its file, where openssl may have written the curve
+     */
+    public static byte[] pkcs8(Pem key, List<Pem> blocks) throws GeneralSecurityException {
+        try {
+            return switch (key.type()) {
+                case "RSA PRIVATE KEY" -> wrap(rsa(), key.content());
+                case "EC PRIVATE KEY" -> wrap(curveOf(key.content(), blocks), key.content());
+                default -> key.content();
             };
-        } catch (IOException | RuntimeException e) { // Bouncy Castle throws various exceptions for damaged input
+        } catch (IOException | RuntimeException e) {
             throw new GeneralSecurityException(e);
         }
     }
@@ -85,12 +99,16 @@ public final class PrivateKeys {
         return new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
     }
 
-    private static AlgorithmIdentifier curveOf(byte[] sec1) throws IOException {
-        ECPrivateKey key = ECPrivateKey.getInstance(sec1);
-        if (key.getParametersObject() == null) {
-            throw new IOException("an EC key without its curve");
+    private static AlgorithmIdentifier curveOf(byte[] sec1, List<Pem> blocks) throws IOException {
+        ASN1Encodable curve = ECPrivateKey.getInstance(sec1).getParametersObject();
+        if (curve == null) {
+            curve = ASN1Primitive.fromByteArray(blocks.stream()
+                    .filter(block -> block.type().equals("EC PARAMETERS"))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException("an EC key without its curve"))
+                    .content());
         }
-        return new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, key.getParametersObject());
+        return new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, curve);
     }
 
     private static byte[] wrap(AlgorithmIdentifier algorithm, byte[] inner) throws IOException {

@@ -1,7 +1,7 @@
 package dev.quorate.adapter.etcd.grpc;
 
-import com.google.common.primitives.Bytes;
 import dev.quorate.adapter.x509.Pem;
+import dev.quorate.adapter.x509.PrivateKeys;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import java.nio.file.Path;
@@ -14,17 +14,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Reads unencrypted private keys in the usual formats: PKCS#8, PKCS#1 (RSA) and SEC1 (EC).
- *
- * <p>The JDK reads PKCS#8 only; the other two are wrapped into it by hand (RFC 5208, RFC 5915), which avoids loading
- * Bouncy Castle at every start.
- */
+/** Reads the unencrypted private key of a client. One in PKCS#8 needs only the JDK, which saves loading Bouncy Castle. */
 final class ClientKeys {
 
-    private static final byte[] RSA = HexFormat.of().parseHex("300d06092a864886f70d0101010500");
-    private static final byte[] EC_OID = HexFormat.of().parseHex("06072a8648ce3d0201");
-    private static final byte[] VERSION_0 = {2, 1, 0};
     private static final List<String> ALGORITHMS = List.of("EC", "RSA", "Ed25519");
 
     private ClientKeys() {}
@@ -40,7 +32,7 @@ final class ClientKeys {
                         "decrypt it into a file that only you can read: openssl pkey -in " + file + " -out KEY");
             }
             if (block.isKey()) {
-                return parse(file, pkcs8(block, blocks));
+                return parse(file, block, blocks);
             }
         }
         String remedy = "specify the client's private key (a PEM file) with --key, and its certificate with --cert";
@@ -53,7 +45,20 @@ final class ClientKeys {
         throw pem.without("private key", remedy);
     }
 
-    private static PrivateKey parse(Path file, byte[] pkcs8) {
+    private static PrivateKey parse(Path file, Pem block, List<Pem> blocks) {
+        try {
+            return parse(file, block.type().equals("PRIVATE KEY") ? block.content() : PrivateKeys.pkcs8(block, blocks));
+        } catch (GeneralSecurityException e) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "cannot read the private key in " + file,
+                    "RSA, EC and Ed25519 keys are supported; check the file with openssl pkey -in " + file
+                            + " -noout -text",
+                    e);
+        }
+    }
+
+    private static PrivateKey parse(Path file, byte[] pkcs8) throws GeneralSecurityException {
         Optional<String> kind = KeyKind.of(pkcs8);
         if (kind.isPresent()) {
             throw OperatorException.of(
@@ -62,7 +67,7 @@ final class ClientKeys {
                     "use an RSA key, an Ed25519 key, or an EC key on P-256, P-384 or P-521");
         }
         PKCS8EncodedKeySpec encoded = new PKCS8EncodedKeySpec(pkcs8);
-        GeneralSecurityException last = null;
+        var last = new GeneralSecurityException();
         for (String algorithm : ALGORITHMS) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(encoded);
@@ -70,39 +75,7 @@ final class ClientKeys {
                 last = e;
             }
         }
-        throw OperatorException.of(
-                ExitCode.BAD_ARGUMENTS,
-                "cannot read the private key in " + file,
-                "RSA, EC and Ed25519 keys are supported; check the file with openssl pkey -in " + file
-                        + " -noout -text",
-                last);
-    }
-
-    private static byte[] pkcs8(Pem block, List<Pem> blocks) {
-        return switch (block.type()) {
-            case "RSA PRIVATE KEY" -> Der.sequence(Bytes.concat(VERSION_0, RSA, Der.octets(block.content())));
-            case "EC PRIVATE KEY" -> {
-                byte[] algorithm = Der.sequence(Bytes.concat(EC_OID, curve(block, blocks)));
-                yield Der.sequence(Bytes.concat(VERSION_0, algorithm, Der.octets(block.content())));
-            }
-            default -> block.content();
-        };
-    }
-
-    /**
-     * The curve's object identifier, from the key itself or else from the EC PARAMETERS block that openssl writes
-     * before it.
-     */
-    private static byte[] curve(Pem key, List<Pem> blocks) {
-        byte[] within = Der.curveOfSec1(key.content());
-        if (within.length > 0) {
-            return within;
-        }
-        return blocks.stream()
-                .filter(block -> block.type().equals("EC PARAMETERS"))
-                .map(Pem::content)
-                .findFirst()
-                .orElse(within);
+        throw last;
     }
 
     /** Types of private keys that neither Go nor the JDK supports for TLS, with their object identifiers. */
