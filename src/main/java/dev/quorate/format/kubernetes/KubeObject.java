@@ -40,7 +40,7 @@ public final class KubeObject implements KubeValue {
 
     @Override
     public void show(LineSink out) {
-        YamlRenderer.likeKubectl(out).write(masked().withoutManagedFields().tree());
+        new YamlRenderer(out).write(masked().withoutManagedFields().tree());
         remarks(true).forEach(remark -> out.line("# " + remark));
     }
 

@@ -1,90 +1,121 @@
 package dev.quorate.kernel.output;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.Iterator;
 import java.util.Map.Entry;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.emitter.Emitter;
+import org.yaml.snakeyaml.events.DocumentEndEvent;
+import org.yaml.snakeyaml.events.DocumentStartEvent;
+import org.yaml.snakeyaml.events.ImplicitTuple;
+import org.yaml.snakeyaml.events.MappingEndEvent;
+import org.yaml.snakeyaml.events.MappingStartEvent;
+import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.events.SequenceEndEvent;
+import org.yaml.snakeyaml.events.SequenceStartEvent;
+import org.yaml.snakeyaml.events.StreamStartEvent;
+import org.yaml.snakeyaml.nodes.Tag;
 
-/** Writes a tree as block-style YAML for people: bytes that are printable text are shown as text. Streams its output. */
-public record YamlRenderer(LineSink out, boolean kubectl) {
-
-    private static final int STEP = 2;
-
-    YamlRenderer(LineSink out) {
-        this(out, false);
-    }
-
-    /** Writes in kubectl's style: lists are not indented, and text has quotes only where YAML needs them. */
-    public static YamlRenderer likeKubectl(LineSink out) {
-        return new YamlRenderer(out, true);
-    }
+/** Writes a tree as YAML in kubectl's style. Bytes that are printable text are shown as text. Streams its output. */
+public record YamlRenderer(LineSink out) {
 
     public void write(Tree tree) {
-        node(tree, 0, "", "");
+        var options = new DumperOptions();
+        options.setSplitLines(false);
+        options.setMaxSimpleKeyLength(1000);
+        var yaml = new Emitter(new Escaping(out), options);
+        try {
+            yaml.emit(new StreamStartEvent(null, null));
+            yaml.emit(new DocumentStartEvent(null, null, false, null, null));
+            write(yaml, tree);
+            yaml.emit(new DocumentEndEvent(null, null, false));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    /**
-     * Writes a node after its key or dash, which is already on the line.
-     *
-     * @param indent of the node's own lines
-     * @param beforeScalar written between the key or dash and a scalar
-     * @param beforeBlock written between the key or dash and the first line of a block
-     */
-    private void node(Tree tree, int indent, String beforeScalar, String beforeBlock) {
+    private static void write(Emitter yaml, Tree tree) throws IOException {
         switch (tree) {
-            case Tree.Fields fields -> fields(fields.entries().iterator(), indent, beforeScalar, beforeBlock);
-            case Tree.Array array -> items(array.items().iterator(), indent, beforeScalar, beforeBlock);
-            case Tree.Text text ->
-                line(
-                        beforeScalar,
-                        kubectl ? YamlText.minimal(text.value(), indent) : YamlText.of(text.value(), indent));
-            case Tree.Binary binary -> line(beforeScalar, binary(binary.value(), indent));
-            case Tree.Number number -> line(beforeScalar, number.value().toString());
-            case Tree.Bool bool -> line(beforeScalar, Boolean.toString(bool.value()));
-            case Tree.Null() -> line(beforeScalar, "null");
+            case Tree.Text text -> yaml.emit(text(text.value()));
+            case Tree.Binary binary -> yaml.emit(binary(binary.value()));
+            case Tree.Number number -> yaml.emit(scalar(number.value().toString(), ScalarStyle.PLAIN));
+            case Tree.Bool bool -> yaml.emit(scalar(Boolean.toString(bool.value()), ScalarStyle.PLAIN));
+            case Tree.Null() -> yaml.emit(scalar("null", ScalarStyle.PLAIN));
+            case Tree.Array array -> {
+                yaml.emit(new SequenceStartEvent(null, null, true, null, null, FlowStyle.BLOCK));
+                for (Tree item : array.items()) {
+                    write(yaml, item);
+                }
+                yaml.emit(new SequenceEndEvent(null, null));
+            }
+            case Tree.Fields fields -> {
+                yaml.emit(new MappingStartEvent(null, null, true, null, null, FlowStyle.BLOCK));
+                for (Entry<String, Tree> entry : fields.entries()) {
+                    yaml.emit(text(entry.getKey()));
+                    write(yaml, entry.getValue());
+                }
+                yaml.emit(new MappingEndEvent(null, null));
+            }
         }
     }
 
-    private void fields(Iterator<Entry<String, Tree>> entries, int indent, String beforeScalar, String beforeBlock) {
-        if (!entries.hasNext()) {
-            line(beforeScalar, "{}");
-            return;
+    /** The emitter adds the quotes that the syntax needs. */
+    private static ScalarEvent text(String text) {
+        if (YamlText.hasOtherType(text) || !text.codePoints().allMatch(YamlRenderer::isVisible)) {
+            return scalar(text, ScalarStyle.DOUBLE_QUOTED);
         }
-        String lead = beforeBlock;
-        while (entries.hasNext()) {
-            Entry<String, Tree> entry = entries.next();
-            text(lead + YamlText.key(entry.getKey()) + ":");
-            int inner = kubectl && entry.getValue() instanceof Tree.Array ? indent : indent + STEP;
-            node(entry.getValue(), inner, " ", "\n" + " ".repeat(inner));
-            lead = " ".repeat(indent);
-        }
+        return scalar(text, text.contains("\n") ? ScalarStyle.LITERAL : ScalarStyle.PLAIN);
     }
 
-    private void items(Iterator<? extends Tree> items, int indent, String beforeScalar, String beforeBlock) {
-        if (!items.hasNext()) {
-            line(beforeScalar, "[]");
-            return;
+    private static ScalarEvent binary(byte[] bytes) {
+        String text = RawText.of(bytes);
+        if (text.codePoints().allMatch(each -> isVisible(each) || each == '\t')) {
+            return text(text);
         }
-        String lead = beforeBlock;
-        while (items.hasNext()) {
-            text(lead + "-");
-            node(items.next(), indent + STEP, " ", " ");
-            lead = " ".repeat(indent);
-        }
+        String encoded = Base64.getEncoder().encodeToString(bytes);
+        return new ScalarEvent(
+                null, Tag.BINARY.getValue(), new ImplicitTuple(false, false), encoded, null, null, ScalarStyle.PLAIN);
     }
 
-    private static String binary(byte[] bytes, int indent) {
-        if (YamlText.isReadable(bytes)) {
-            return YamlText.of(new String(bytes, StandardCharsets.UTF_8), indent);
+    private static ScalarEvent scalar(String value, ScalarStyle style) {
+        return new ScalarEvent(null, null, new ImplicitTuple(true, true), value, null, null, style);
+    }
+
+    private static boolean isVisible(int codePoint) {
+        return codePoint == '\n' || GoText.isPrintable(codePoint);
+    }
+
+    /** Escapes the characters that YAML allows and a terminal would hide or obey. They occur only between double quotes. */
+    private static final class Escaping extends Writer {
+
+        private final LineSink out;
+
+        Escaping(LineSink out) {
+            this.out = out;
         }
-        return "!!binary " + Base64.getEncoder().encodeToString(bytes);
-    }
 
-    private void line(String before, String scalar) {
-        text(before + scalar + "\n");
-    }
+        @Override
+        public void write(char[] characters, int from, int length) {
+            var text = new StringBuilder(length);
+            new String(characters, from, length).codePoints().forEach(each -> {
+                if (isVisible(each)) {
+                    text.appendCodePoint(each);
+                } else {
+                    text.append(YamlText.escaped(each));
+                }
+            });
+            out.write(text.toString().getBytes(StandardCharsets.UTF_8));
+        }
 
-    private void text(String text) {
-        out.write(text.getBytes(StandardCharsets.UTF_8));
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
     }
 }

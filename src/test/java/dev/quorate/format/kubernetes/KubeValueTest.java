@@ -27,8 +27,8 @@ class KubeValueTest {
         "example.com/widgets/shop/blue, widgets"
     })
     void showsWhatKubectlShowed(String path, String resource) {
-        // YAML has two spellings of the escape character.
-        String expected = KubeSamples.read(resource + ".yaml").replace("\\e", "\\u001b");
+
+        String expected = KubeSamples.read(resource + ".yaml");
 
         assertThat(KubeSamples.shown(KubeSamples.of(path))).isEqualTo(expected);
     }

@@ -31,14 +31,14 @@ class YamlRendererTest {
                         header:
                           revision: 5
                         members:
-                          - name: etcd1
-                            peerURLs:
-                              - http://127.0.0.1:2380
-                            ID: 18446744073709551615
-                          - name: etcd1
-                            peerURLs:
-                              - http://127.0.0.1:2380
-                            ID: 18446744073709551615
+                        - name: etcd1
+                          peerURLs:
+                          - http://127.0.0.1:2380
+                          ID: 18446744073709551615
+                        - name: etcd1
+                          peerURLs:
+                          - http://127.0.0.1:2380
+                          ID: 18446744073709551615
                         none: []
                         nothing: {}
                         """);
@@ -51,7 +51,7 @@ class YamlRendererTest {
                 .put("binary", Tree.of(new byte[] {0, 1, (byte) 0xff}))
                 .build();
 
-        assertThat(yaml(tree)).isEqualTo("text: |\n  one\n  two\nbinary: !!binary AAH/\n");
+        assertThat(yaml(tree)).isEqualTo("text: |\n  one\n  two\nbinary: !!binary 'AAH/'\n");
     }
 
     @ParameterizedTest

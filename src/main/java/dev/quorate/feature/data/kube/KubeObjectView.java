@@ -30,7 +30,7 @@ record KubeObjectView(Tree tree, Output output) implements View {
     @Override
     public void lines(LineSink out) {
         if (output == Output.YAML) {
-            YamlRenderer.likeKubectl(out).write(tree);
+            new YamlRenderer(out).write(tree);
             return;
         }
         ByteArrayOutputStream json = new ByteArrayOutputStream();

@@ -3,9 +3,10 @@ package dev.quorate.feature.data.kv;
 import dev.quorate.adapter.document.JsonReader;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
 record JsonValue(String stored) {
 
     private static final String INDENT = "  ";
+    private static final Pattern TOKEN = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|[\\w.+-]++|\\S");
 
     /** Empty if {@code text} is anything else, or is too deeply nested to be checked. */
     static Optional<JsonValue> of(String text) {
@@ -86,35 +88,8 @@ record JsonValue(String stored) {
         return token.equals("}") || token.equals("]");
     }
 
-    /** The tokens of valid JSON, as they are written. */
+    /** The tokens of valid JSON, as they are written. A parser would decode their escapes. */
     private static List<String> tokens(String json) {
-        List<String> tokens = new ArrayList<>();
-        int start = 0;
-        while (start < json.length()) {
-            int end = end(json, start);
-            if (json.charAt(start) > ' ') {
-                tokens.add(json.substring(start, end));
-            }
-            start = end;
-        }
-        return tokens;
-    }
-
-    private static int end(String json, int start) {
-        int end = start + 1;
-        if (json.charAt(start) == '"') {
-            while (json.charAt(end) != '"') {
-                end += json.charAt(end) == '\\' ? 2 : 1;
-            }
-            return end + 1;
-        }
-        while (isLiteral(json.charAt(start)) && end < json.length() && isLiteral(json.charAt(end))) {
-            end++;
-        }
-        return end;
-    }
-
-    private static boolean isLiteral(char character) {
-        return character > ' ' && "{}[],:\"".indexOf(character) < 0;
+        return TOKEN.matcher(json).results().map(MatchResult::group).toList();
     }
 }

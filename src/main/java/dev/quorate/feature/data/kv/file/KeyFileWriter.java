@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.kernel.output.HexDump;
-import dev.quorate.kernel.output.YamlText;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.YamlRenderer;
 import java.io.BufferedWriter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -18,9 +20,6 @@ import java.util.stream.Collectors;
 
 /** Writes keys as a key file, one after the other. */
 final class KeyFileWriter {
-
-    /** YAML allows 1024 characters for a key that is not introduced by a question mark. */
-    private static final int MAX_SIMPLE_KEY_LENGTH = 1000;
 
     private static final Base64.Encoder BASE64_LINES = Base64.getMimeEncoder(76, new byte[] {'\n'});
 
@@ -88,15 +87,17 @@ final class KeyFileWriter {
     }
 
     private static String yaml(KeyValue key) {
-        String name = YamlText.word(name(key.key()));
-        String start = name.length() > MAX_SIMPLE_KEY_LENGTH ? "? " + name + "\n:" : name + ":";
-        Map<String, String> fields = fields(key, BASE64_LINES);
-        if (fields.isEmpty()) {
-            return start + " " + YamlText.minimal(key.value().text(), 2) + "\n";
-        }
-        return fields.entrySet().stream()
-                .map(field -> "  " + field.getKey() + ": " + YamlText.minimal(field.getValue(), 4) + "\n")
-                .collect(Collectors.joining("", start + "\n", ""));
+        var fields = Tree.fields();
+        Map<String, String> values = fields(key, BASE64_LINES);
+        values.forEach(fields::put);
+        var text = new ByteArrayOutputStream();
+        new YamlRenderer(text::writeBytes)
+                .write(Tree.fields()
+                        .put(
+                                name(key.key()),
+                                values.isEmpty() ? Tree.of(key.value().text()) : fields.build())
+                        .build());
+        return text.toString(StandardCharsets.UTF_8);
     }
 
     private static String name(Bytes key) {

@@ -4,6 +4,6 @@ right: write
 key: foo/
 range_end: foo0
 grounds:
-  - role: app
-    perm:
-      key: foo
+- role: app
+  perm:
+    key: foo

@@ -4,14 +4,14 @@ header:
   revision: 4
   raft_term: 2
 perm:
-  - key: foo
-  - permType: 2
-    key: foo/
-    range_end: foo0
-  - permType: 1
-    key: |
-      a
-    range_end: é
-  - permType: 1
-    key: !!binary AA==
-    range_end: !!binary AA==
+- key: foo
+- permType: 2
+  key: foo/
+  range_end: foo0
+- permType: 1
+  key: |
+    a
+  range_end: é
+- permType: 1
+  key: !!binary 'AA=='
+  range_end: !!binary 'AA=='

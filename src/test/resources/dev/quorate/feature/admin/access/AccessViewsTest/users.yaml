@@ -4,5 +4,5 @@ header:
   revision: 4
   raft_term: 2
 users:
-  - ann
-  - ben
+- ann
+- ben

@@ -4,4 +4,4 @@ right: write
 key: foo/
 range_end: foo0
 grounds:
-  - role: root
+- role: root

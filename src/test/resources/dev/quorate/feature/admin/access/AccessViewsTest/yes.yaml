@@ -4,8 +4,8 @@ right: write
 key: foo/
 range_end: foo0
 grounds:
-  - role: app
-    perm:
-      permType: 2
-      key: foo/
-      range_end: foo0
+- role: app
+  perm:
+    permType: 2
+    key: foo/
+    range_end: foo0

@@ -1,3 +1,3 @@
 alarms:
-  - memberID: 17628310501313495538
-    alarm: 2
+- memberID: 17628310501313495538
+  alarm: 2

@@ -4,5 +4,5 @@ header:
   revision: 4
   raft_term: 2
 alarms:
-  - memberID: 17628310501313495538
-    alarm: 1
+- memberID: 17628310501313495538
+  alarm: 1

@@ -3,4 +3,4 @@ header:
   member_id: 17628310501313495538
   revision: 4
   raft_term: 2
-version: "3.5.0"
+version: 3.5.0

@@ -1,4 +1,4 @@
-- Endpoint: "127.0.0.1:2379"
+- Endpoint: 127.0.0.1:2379
   HashKV:
     header:
       cluster_id: 5885719011582526788

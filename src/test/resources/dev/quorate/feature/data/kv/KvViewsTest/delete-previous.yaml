@@ -5,12 +5,12 @@ header:
   raft_term: 2
 deleted: 2
 prev_kvs:
-  - key: foo
-    create_revision: 2
-    mod_revision: 3
-    version: 2
-    value: bar
-  - key: empty
-    create_revision: 5
-    mod_revision: 5
-    version: 1
+- key: foo
+  create_revision: 2
+  mod_revision: 3
+  version: 2
+  value: bar
+- key: empty
+  create_revision: 5
+  mod_revision: 5
+  version: 1

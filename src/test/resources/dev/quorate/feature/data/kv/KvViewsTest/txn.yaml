@@ -5,28 +5,28 @@ header:
   raft_term: 2
 succeeded: true
 responses:
-  - Response:
-      response_put:
-        header:
-          revision: 9
-        prev_kv:
-          key: foo
-          create_revision: 2
-          mod_revision: 3
-          version: 2
-          value: bar
-  - Response:
-      response_range:
-        header:
-          revision: 9
-        kvs:
-          - key: foo
-            create_revision: 2
-            mod_revision: 3
-            version: 2
-            value: bar
-        count: 1
-  - Response:
-      response_delete_range:
-        header:
-          revision: 9
+- Response:
+    response_put:
+      header:
+        revision: 9
+      prev_kv:
+        key: foo
+        create_revision: 2
+        mod_revision: 3
+        version: 2
+        value: bar
+- Response:
+    response_range:
+      header:
+        revision: 9
+      kvs:
+      - key: foo
+        create_revision: 2
+        mod_revision: 3
+        version: 2
+        value: bar
+      count: 1
+- Response:
+    response_delete_range:
+      header:
+        revision: 9

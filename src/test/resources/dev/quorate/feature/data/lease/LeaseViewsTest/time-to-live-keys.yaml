@@ -6,6 +6,6 @@ id: 1395449548558899218
 ttl: 499
 granted-ttl: 500
 keys:
-  - "f o\"o"
-  - !!binary /w==
-  - foo
+- f o"o
+- !!binary '/w=='
+- foo

@@ -7,7 +7,7 @@ quorum:
   needed: 2
   may_fail: 0
   missing: 0
-verdict: "quorum: the cluster has a leader, which 2 of 3 voting members know (2 needed)"
+verdict: 'quorum: the cluster has a leader, which 2 of 3 voting members know (2 needed)'
 next: recover, then space recover
 diagnosis:
   condition: no-space
@@ -15,58 +15,58 @@ diagnosis:
   next: recover, then space recover
   id: no-space
   not_checked:
-    - subject: data-hashes
-      reason: "only the endpoints were queried; run recover for a full check"
-    - subject: free-space
-      reason: "only the endpoints were queried; run recover for a full check"
-    - subject: clock
-      reason: "only the endpoints were queried; run recover for a full check"
-    - subject: host-files
-      reason: "only the endpoints were queried; run recover for a full check"
-    - subject: peer-connections
-      reason: "only the endpoints were queried; run recover for a full check"
-    - subject: disk-speed
-      reason: "only the endpoints were queried; run recover for a full check"
-    - subject: deletions
-      reason: "only the endpoints were queried; run recover for a full check"
+  - subject: data-hashes
+    reason: only the endpoints were queried; run recover for a full check
+  - subject: free-space
+    reason: only the endpoints were queried; run recover for a full check
+  - subject: clock
+    reason: only the endpoints were queried; run recover for a full check
+  - subject: host-files
+    reason: only the endpoints were queried; run recover for a full check
+  - subject: peer-connections
+    reason: only the endpoints were queried; run recover for a full check
+  - subject: disk-speed
+    reason: only the endpoints were queried; run recover for a full check
+  - subject: deletions
+    reason: only the endpoints were queried; run recover for a full check
 revision: 9
-advisory: "etcd 3.5.16, critical: the members' data can diverge if one transaction both writes and reads at a compacted revision, fixed in 3.7.0; to list all known bugs (23 more), run version --cluster"
+advisory: 'etcd 3.5.16, critical: the members'' data can diverge if one transaction both writes and reads at a compacted revision, fixed in 3.7.0; to list all known bugs (23 more), run version --cluster'
 leader: etcd1
 members:
-  - name: etcd1
-    id: "1"
-    endpoint: https://10.0.0.1:2379
-    role: leader
-    healthy: true
-    version: "3.5.16"
-    db_size: 20480
-    db_size_in_use: 16384
-    raft_term: 3
-    raft_index: 100
-    raft_lag: 0
-    latency_ms: 1.235
-    alarms:
-      - NOSPACE
-    db_quota: 2147483648
-    certificate_days: 89
-  - name: etcd2
-    id: "2"
-    endpoint: https://10.0.0.2:2379
-    role: follower
-    healthy: true
-    version: "3.5.16"
-    db_size: 20480
-    db_size_in_use: 16384
-    raft_term: 3
-    raft_index: 100
-    raft_lag: 0
-    latency_ms: 1.235
-    alarms: []
-    db_quota: 25000
-    certificate_days: -1
-  - name: etcd3
-    id: "3"
-    endpoint: https://10.0.0.3:2379
-    role: unreachable
-    healthy: false
-    error: nothing listens at https://10.0.0.3:2379
+- name: etcd1
+  id: "1"
+  endpoint: https://10.0.0.1:2379
+  role: leader
+  healthy: true
+  version: 3.5.16
+  db_size: 20480
+  db_size_in_use: 16384
+  raft_term: 3
+  raft_index: 100
+  raft_lag: 0
+  latency_ms: 1.235
+  alarms:
+  - NOSPACE
+  db_quota: 2147483648
+  certificate_days: 89
+- name: etcd2
+  id: "2"
+  endpoint: https://10.0.0.2:2379
+  role: follower
+  healthy: true
+  version: 3.5.16
+  db_size: 20480
+  db_size_in_use: 16384
+  raft_term: 3
+  raft_index: 100
+  raft_lag: 0
+  latency_ms: 1.235
+  alarms: []
+  db_quota: 25000
+  certificate_days: -1
+- name: etcd3
+  id: "3"
+  endpoint: https://10.0.0.3:2379
+  role: unreachable
+  healthy: false
+  error: nothing listens at https://10.0.0.3:2379

@@ -2,4 +2,4 @@ hash: 12648430
 revision: 9
 totalKey: 7
 totalSize: 20480
-version: "3.7.0"
+version: 3.7.0
