@@ -143,7 +143,6 @@ class ArchitectureTest {
         "net.schmizz, adapter.remote.ssh",
         "com.hierynomus, adapter.remote.ssh",
         "org.bouncycastle, adapter.x509",
-        "org.yaml.snakeyaml, model.spec",
         "org.apache.commons.compress, format.snapshot",
         "org.apache.commons.io, base.files",
         "com.github.difflib, cluster.files",
@@ -162,6 +161,7 @@ class ArchitectureTest {
     @ParameterizedTest
     @CsvSource({
         "org.jline, console.terminal, kernel.output.DisplayWidth base.failure.Nearest, utils.WCWidth utils.Levenshtein",
+        "org.yaml.snakeyaml, model.spec, kernel.output.YamlRenderer, DumperOptions.* emitter.Emitter events.* nodes.Tag",
         "com.google.protobuf, adapter.etcd.grpc, kernel.output.ProtobufMessage, CodedOutputStream",
     })
     void libraryIsSealedButForOneUtility(String library, String home, String user, String utility) {
@@ -349,6 +349,23 @@ class ArchitectureTest {
                 .orShould()
                 .callMethod(System.class, "currentTimeMillis")
                 .because("tests hand in a Clock and a Pause, and every wait is bounded and can be interrupted")
+                .check(PROGRAM);
+    }
+
+    @Test
+    void onlyJournalFileReadsTheJournal() {
+        DescribedPredicate<JavaClass> knowsPaths = DescribedPredicate.describe(
+                "get the path of a journal file",
+                each -> each.getCodeUnitAccessesFromSelf().stream()
+                        .anyMatch(call -> call.getTarget()
+                                .getFullName()
+                                .matches(".*(JournalFile.path|ClusterDirectory.journal)\\(\\)")));
+
+        noClasses()
+                .that(knowsPaths.and(not(nameMatching(".*\\.(JournalFile|ScratchCopy)"))))
+                .should()
+                .dependOnClassesThat(nameMatching("java.nio.file.Files|.*\\.(AtomicFile|SmallFile)"))
+                .because("each reader would decide for itself what a damaged file means")
                 .check(PROGRAM);
     }
 

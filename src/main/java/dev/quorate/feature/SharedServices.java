@@ -30,6 +30,7 @@ import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.LocalClusterHosts;
 import dev.quorate.cluster.hosts.LostHosts;
 import dev.quorate.cluster.hosts.SshClusterHosts;
+import dev.quorate.cluster.migration.Migration;
 import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.cluster.records.RecordedRetirements;
 import dev.quorate.cluster.shared.ClusterAccess;
@@ -111,7 +112,7 @@ public final class SharedServices implements AutoCloseable {
     }
 
     private StateDirectory makeHome() {
-        return StateDirectory.of(environment).requireKnownFormat();
+        return Migration.open(StateDirectory.of(environment));
     }
 
     /** The threads of a plan do not see the session of their command. */

@@ -1,18 +1,11 @@
 package dev.quorate.session;
 
 import dev.quorate.base.environment.UserHome;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
 /** The directory in which the console keeps its files: {@code $QUORATE_HOME}, else {@code ~/.quorate}. */
 public record StateDirectory(Path directory) {
-
-    /** The last format that this release reads. A release with a later one writes its number into the file {@code format}. */
-    private static final int FORMAT = 9;
 
     public static StateDirectory of(Map<String, String> environment) {
         String chosen = environment.get("QUORATE_HOME");
@@ -20,23 +13,6 @@ public record StateDirectory(Path directory) {
             return new StateDirectory(Path.of(chosen).toAbsolutePath());
         }
         return new StateDirectory(UserHome.of(environment).resolve(".quorate"));
-    }
-
-    /** @throws OperatorException if a newer release has converted the directory */
-    public StateDirectory requireKnownFormat() {
-        Path file = directory.resolve("format");
-        try {
-            if (!Files.exists(file) || Integer.parseInt(Files.readString(file).strip()) <= FORMAT) {
-                return this;
-            }
-        } catch (IOException | NumberFormatException e) {
-            throw OperatorException.of(
-                    ExitCode.IO, "cannot read the number in " + file, "restore that file from a backup", e);
-        }
-        throw OperatorException.of(
-                ExitCode.INVALID_INPUT,
-                directory + " was converted by a newer release of Quorate",
-                "use that release, or another state directory: QUORATE_HOME=DIRECTORY");
     }
 
     public Path clusters() {

@@ -7,6 +7,7 @@ import dev.quorate.change.journal.StepJournal;
 import dev.quorate.change.recovery.RecoveryRecord;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.TlsSwitchRecord;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.model.spec.TlsSwitch;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class StoredJournalsTest {
     void aSwitchToTlsKeepsItsPhaseAndItsSteps() {
         ClusterDirectory cluster = cluster("switching");
 
-        assertThat(TlsSwitchRecord.of(cluster).map(TlsSwitch::phase)).contains(TlsSwitch.Phase.BOTH_SCHEMES);
+        assertThat(TlsSwitchRecord.read(cluster).value().map(TlsSwitch::phase)).contains(TlsSwitch.Phase.BOTH_SCHEMES);
         assertThat(new StepJournal(cluster, "cluster up").read())
                 .containsEntry(new StepLabel("restart with both schemes", "etcd2"), StepJournal.Progress.BEGUN);
     }
@@ -53,6 +54,15 @@ class StoredJournalsTest {
 
     private ClusterDirectory cluster(String name) {
         return new ClusterDirectory(home.resolve("clusters").resolve(name));
+    }
+
+    @Test
+    void theFirstCommandConvertsTheDirectory() {
+        new Program(home).runCommand("context list");
+
+        assertThat(home.resolve("format")).hasContent("9");
+        assertThat(cluster("shrinking").has(StateFile.EARLIER_OPERATIONS)).isFalse();
+        assertThat(cluster("shrinking").has(StateFile.TARGET)).isTrue();
     }
 
     @Test

@@ -58,10 +58,9 @@ public final class BaseSnapshots {
         for (NodeLayout member : hosts) {
             listings.add(() -> scheduled(member));
         }
-        listings.add(() -> new KnownDestinations(cluster.backups())
-                .all().stream()
-                        .flatMap(word -> inDirectory(Path.of(word)).stream())
-                        .toList());
+        listings.add(() -> KnownDestinations.of(cluster).all().stream()
+                .flatMap(word -> inDirectory(Path.of(word)).stream())
+                .toList());
         return new BaseSnapshots(
                 new StateDirectory(cluster.directory().resolve("../..").normalize()), listings);
     }

@@ -1,12 +1,11 @@
 package dev.quorate.backup.schedule;
 
-import dev.quorate.base.files.AtomicFile;
 import dev.quorate.cluster.home.ClusterDirectory;
-import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.cluster.state.StateFile;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.io.StringWriter;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -90,11 +89,12 @@ public record InstalledServices(ClusterDirectory cluster) {
 
     private Properties read() {
         var all = new Properties();
-        try (Reader text = Files.newBufferedReader(cluster.backupServices())) {
-            all.load(text);
+        try {
+            all.load(new StringReader(
+                    cluster.state(StateFile.BACKUP_SERVICES).text().orElse("")));
             return all;
         } catch (IOException | IllegalArgumentException _) {
-            return new Properties(); // none was installed from this machine, or the record is damaged
+            return new Properties(); // the record is damaged
         }
     }
 
@@ -102,9 +102,9 @@ public record InstalledServices(ClusterDirectory cluster) {
         try {
             var text = new StringWriter();
             all.store(text, null);
-            AtomicFile.write(cluster.backupServices(), text.toString());
+            cluster.state(StateFile.BACKUP_SERVICES).write(text.toString());
         } catch (IOException e) {
-            throw SnapshotFaults.unwritable(cluster.backupServices(), e);
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -1,10 +1,8 @@
 package dev.quorate.backup.schedule;
 
-import dev.quorate.base.files.AtomicFile;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.hosts.HostReply;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.quorate.cluster.state.StateFile;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,18 +22,15 @@ public record SeenSchedule(Instant checked, Optional<Duration> age, String resul
 
     /** Empty if none is recorded, or if the record cannot be read. */
     public static Optional<SeenSchedule> of(ClusterDirectory clusterDirectory) {
-        try {
-            return Optional.of(TEXT.matcher(Files.readString(clusterDirectory.schedule())))
-                    .filter(Matcher::matches)
-                    .map(found -> new SeenSchedule(
-                            Instant.ofEpochSecond(Long.parseLong(found.group(1))),
-                            Optional.ofNullable(found.group(2))
-                                    .map(Long::valueOf)
-                                    .map(Duration::ofSeconds),
-                            found.group(3)));
-        } catch (IOException _) {
-            return Optional.empty();
-        }
+        return clusterDirectory
+                .state(StateFile.SCHEDULE)
+                .text()
+                .map(TEXT::matcher)
+                .filter(Matcher::matches)
+                .map(found -> new SeenSchedule(
+                        Instant.ofEpochSecond(Long.parseLong(found.group(1))),
+                        Optional.ofNullable(found.group(2)).map(Long::valueOf).map(Duration::ofSeconds),
+                        found.group(3)));
     }
 
     /** Records what {@code hosts} have answered. The last record stays if only hosts that did not answer may have a schedule. */
@@ -47,15 +42,12 @@ public record SeenSchedule(Instant checked, Optional<Duration> age, String resul
                 .toList();
         Optional<Duration> age =
                 schedules.stream().flatMap(schedule -> schedule.age().stream()).min(Duration::compareTo);
-        try {
-            if (!schedules.isEmpty()) {
-                AtomicFile.write(
-                        clusterDirectory.schedule(), new SeenSchedule(now, age, result(hosts, schedules)).text());
-            } else if (hosts.stream().allMatch(host -> host.value().isPresent())) {
-                Files.deleteIfExists(clusterDirectory.schedule());
-            }
-        } catch (IOException _) {
-            return; // the operator's command does not depend on the record
+        if (!schedules.isEmpty()) {
+            clusterDirectory
+                    .state(StateFile.SCHEDULE)
+                    .write(new SeenSchedule(now, age, result(hosts, schedules)).text());
+        } else if (hosts.stream().allMatch(host -> host.value().isPresent())) {
+            clusterDirectory.state(StateFile.SCHEDULE).delete();
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +28,7 @@ public final class LockFile implements AutoCloseable {
     /** A process loses its lock when it closes any descriptor of the file, so only one thread at a time may open it. */
     private static final Map<Path, Claim> CLAIMS = new ConcurrentHashMap<>();
 
+    private final Path file;
     private final FileChannel channel;
     private final Claim claim;
 
@@ -34,9 +36,13 @@ public final class LockFile implements AutoCloseable {
     private static final class Claim {
         final Semaphore free = new Semaphore(1);
         volatile String holder = "";
+
+        /** When this process last cleared the file. */
+        volatile @Nullable FileTime cleared;
     }
 
-    private LockFile(FileChannel channel, Claim claim) {
+    private LockFile(Path file, FileChannel channel, Claim claim) {
+        this.file = file;
         this.channel = channel;
         this.claim = claim;
     }
@@ -72,7 +78,7 @@ public final class LockFile implements AutoCloseable {
             PrivateFiles.create(file);
             channel = FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
             taken = (wait ? channel.lock() : channel.tryLock()) != null;
-            return taken ? Optional.of(new LockFile(channel, claim)) : Optional.empty();
+            return taken ? Optional.of(new LockFile(file, channel, claim)) : Optional.empty();
         } catch (OverlappingFileLockException e) {
             return Optional.empty();
         } finally {
@@ -107,6 +113,11 @@ public final class LockFile implements AutoCloseable {
         }
     }
 
+    /** Whether the last holder that has signed may have been another process. Belongs before {@link #sign}. */
+    public boolean followsAnotherProcess() throws IOException {
+        return !Files.getLastModifiedTime(file).equals(claim.cleared);
+    }
+
     /** Writes to the file who holds the lock. */
     public void sign(String holder) throws IOException {
         claim.holder = holder;
@@ -119,8 +130,10 @@ public final class LockFile implements AutoCloseable {
         boolean interrupted = Thread.interrupted();
         try {
             channel.truncate(0);
-        } catch (ClosedChannelException e) {
-            // An interruption has closed the channel, which also released the lock.
+            claim.cleared = Files.getLastModifiedTime(file);
+        } catch (ClosedChannelException | NoSuchFileException e) {
+            // An interruption has closed the channel, which also released the lock, or the holder has deleted the
+            // directory.
             return;
         } finally {
             release(channel, claim);

@@ -46,7 +46,7 @@ public final class ReusedAddress {
                         .isPresent();
         return new ReusedAddress(
                 layout.node(),
-                hadMember ? RecordCopies.in(cluster.clusterDirectory().identity()) : Optional.empty(),
+                hadMember ? RecordCopies.in(cluster.clusterDirectory()) : Optional.empty(),
                 OperationContext.nodes(cluster.all().stream()
                         .filter(other -> !other.name().equals(layout.name()))
                         .toList()));

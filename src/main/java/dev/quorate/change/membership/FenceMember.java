@@ -77,8 +77,7 @@ public final class FenceMember implements GuardedStep {
     }
 
     public static Stage all(OperationContext cluster, List<ExcludedMember> members, MovedData moved) {
-        Supplier<Optional<ClusterRecord>> record =
-                () -> RecordCopies.in(cluster.clusterDirectory().identity());
+        Supplier<Optional<ClusterRecord>> record = () -> RecordCopies.in(cluster.clusterDirectory());
         return Stage.parallel(members, member -> new FenceMember(cluster, member, record).knowing(moved));
     }
 
@@ -91,7 +90,7 @@ public final class FenceMember implements GuardedStep {
     public static Stage reached(OperationContext cluster) {
         return all(
                 cluster,
-                RecordCopies.in(cluster.clusterDirectory().identity()).stream()
+                RecordCopies.in(cluster.clusterDirectory()).stream()
                         .flatMap(record -> record.leftOut().stream())
                         .filter(member -> cluster.joining().stream()
                                 .map(NodeLayout::member)

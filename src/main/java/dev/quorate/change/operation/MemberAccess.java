@@ -2,10 +2,11 @@ package dev.quorate.change.operation;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.records.EssentialFiles;
+import dev.quorate.cluster.state.StateFile;
 
 /** How far an operation reaches into members. Their {@link MemberOwner} decides whether that is allowed. */
 public enum MemberAccess {
@@ -18,8 +19,8 @@ public enum MemberAccess {
 
     /** @throws OperatorException if the owner of the members does not allow {@code operation}, it would create them, or their settings are not known */
     public static void require(ClusterOperation operation, KnownCluster cluster) {
-        if (operation.access() != READS && !cluster.isNew()) {
-            new AppliedJournal(cluster.clusterDirectory()).requireSound();
+        if (operation.access() != READS && cluster.clusterDirectory().has(StateFile.JOINED)) {
+            new EssentialFiles(cluster.clusterDirectory()).require();
         }
         MemberOwner owner = MemberOwner.of(cluster.spec());
         if (operation.access() == CONFIGURES && !owner.allows(OwnerTask.CONFIGURE)) {

@@ -25,6 +25,8 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.records.LearnedRecord;
+import dev.quorate.cluster.state.JournalFile;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.pki.PkiStore;
@@ -35,7 +37,6 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.model.spec.file.ClusterText;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -333,7 +334,7 @@ public record OperationContext(
                 .map(file -> new UpdateClusterFile(tools.here(), file.getKey(), file.getValue()));
     }
 
-    private Stream<Step> record(Map<Path, Optional<String>> changes) {
+    private Stream<Step> record(Map<JournalFile, Optional<String>> changes) {
         return changes.entrySet().stream()
                 .map(file -> new KeepRecord(tools.here(), UpdateClusterFile.TITLE, file.getKey(), file.getValue()));
     }
@@ -347,6 +348,10 @@ public record OperationContext(
                 .map(NodeSpec::name)
                 .filter(members::contains)
                 .toList();
-        return new KeepRecord(tools.here(), REMEMBER_MEMBERS, clusterDirectory().joined(), JoinedMembers.text(inOrder));
+        return new KeepRecord(
+                tools.here(),
+                REMEMBER_MEMBERS,
+                clusterDirectory().state(StateFile.JOINED),
+                JoinedMembers.text(inOrder));
     }
 }

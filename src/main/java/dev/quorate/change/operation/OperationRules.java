@@ -4,7 +4,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.ForeignRenewal;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperation.Kind;
-import java.nio.file.Files;
+import dev.quorate.cluster.state.StateFile;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -72,7 +72,7 @@ public final class OperationRules {
         // Before its first phase, a switch to TLS has restarted no member, so even a paused one can be given up.
         if (other.kind() == Kind.TLS_SWITCH
                 && operation.kind() == OperationKind.UP
-                && !Files.exists(cluster.clusterDirectory().tlsSwitch())) {
+                && !cluster.clusterDirectory().has(StateFile.TLS_SWITCH)) {
             return Verdict.ENDS;
         }
         // The cluster file is applied with the certificates of this machine, which may not be the renewed ones.

@@ -27,8 +27,7 @@ public record CheckRecord(OperationContext cluster, PlanOptions options) impleme
 
     @Override
     public StepState inspect() throws InterruptedException {
-        RecordCopies copies =
-                RecordCopies.read(cluster.clusterDirectory().identity(), OperationContext.nodes(cluster.reached()));
+        RecordCopies copies = RecordCopies.read(cluster.clusterDirectory(), OperationContext.nodes(cluster.reached()));
         Optional<ClusterRecord> record = copies.newest()
                 .filter(found -> found.token().equals(cluster.spec().token()));
         if (record.isEmpty()) {

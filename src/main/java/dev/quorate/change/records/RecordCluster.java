@@ -58,7 +58,7 @@ public final class RecordCluster extends InformedStep<RecordCluster.Found> {
     @Override
     protected Found find() throws InterruptedException {
         try (var seen = Pending.of(cluster.isDistant(), new PresentCluster(cluster, members, hosts, leftOut)::read)) {
-            return new Found(RecordCopies.read(cluster.clusterDirectory().identity(), hosts), seen.get());
+            return new Found(RecordCopies.read(cluster.clusterDirectory(), hosts), seen.get());
         }
     }
 
@@ -98,7 +98,7 @@ public final class RecordCluster extends InformedStep<RecordCluster.Found> {
         ClusterRecord record = earlier(found)
                 .map(earlier -> earlier.followedBy(seen, addresses))
                 .orElse(seen);
-        RecordCopies.write(record, cluster.clusterDirectory().identity());
+        RecordCopies.write(record, cluster.clusterDirectory());
         RecordCopies.write(record, hosts);
     }
 }

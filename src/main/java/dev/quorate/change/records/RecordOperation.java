@@ -1,14 +1,11 @@
 package dev.quorate.change.records;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
-import java.io.IOException;
 
 /**
  * Records from which point on an operation keeps other changes from running, or no longer does. The runner records the rest by itself.
@@ -36,12 +33,7 @@ public record RecordOperation(OperationContext cluster, UnfinishedOperation oper
                 .map(begun ->
                         operation.in(begun.progress().state(), begun.progress().by()))
                 .orElse(operation);
-        try {
-            journal().put(entry);
-        } catch (IOException e) {
-            throw OperatorException.of(
-                    ExitCode.IO, "cannot write " + cluster.clusterDirectory().operations(), e);
-        }
+        journal().put(entry);
         journal().remove(other -> concerns(other) && !other.isSameAs(operation));
     }
 

@@ -19,6 +19,8 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.cluster.state.JournalFile;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -215,7 +217,8 @@ public final class AbortRecovery implements ClusterOperation {
                                 .flatMap(context.spec()::member)
                                 .map(survivor -> RejoinMembers.journal(context.clusterDirectory(), survivor))
                                 .stream(),
-                        Stream.of(RecoveryRecord.file(context.clusterDirectory())))
+                        Stream.of(context.clusterDirectory().state(StateFile.RECOVERY)))
+                .map(JournalFile::path)
                 .toList();
     }
 

@@ -5,8 +5,8 @@ import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.Obstacles;
-import java.nio.file.Files;
 
 /**
  * What to do after a recovery has failed. Once the new cluster is on record as verified, no advice replaces its data.
@@ -43,7 +43,7 @@ record FailureAdvice(String cluster, boolean started) {
 
     /** A member can get its data back after a recovery has begun. No member is started while that recovery is on record. */
     static String forIntactMajority(KnownCluster cluster) {
-        String advice = Files.exists(RecoveryRecord.file(cluster.clusterDirectory()))
+        String advice = cluster.clusterDirectory().has(StateFile.RECOVERY)
                 ? "run 'recover abort %1$s' and then 'recover %1$s'"
                 : "start the members: cluster up %s --start-only";
         return advice.formatted(cluster.name());

@@ -2,14 +2,12 @@ package dev.quorate.change.recovery;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.AtomicFile;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.Node;
-import java.io.IOException;
+import dev.quorate.cluster.state.StateFile;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,23 +20,14 @@ record OwnRecovery(ClusterDirectory cluster, RecoveryRecord record) {
 
     private static final int LINES = 3;
 
-    static Path file(ClusterDirectory cluster) {
-        return cluster.ownRecovery();
-    }
-
     /** @param snapshot as the operator of this machine has named it */
     void keep(Optional<Path> snapshot, List<Node> nodes) {
-        try {
-            AtomicFile.write(
-                    file(cluster),
-                    "%s\n%s\n%s\n"
-                            .formatted(
-                                    identity(),
-                                    snapshot.map(OwnRecovery::encoded).orElse(""),
-                                    encoded(record.of(nodes).directories())));
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot write " + file(cluster), e);
-        }
+        cluster.state(StateFile.OWN_RECOVERY)
+                .write("%s\n%s\n%s\n"
+                        .formatted(
+                                identity(),
+                                snapshot.map(OwnRecovery::encoded).orElse(""),
+                                encoded(record.of(nodes).directories())));
     }
 
     /** Empty if no snapshot was named on this machine for the recovery. */
@@ -69,16 +58,12 @@ record OwnRecovery(ClusterDirectory cluster, RecoveryRecord record) {
                 "the recovery record says that the data of %s is in %s, but the cluster file says %s"
                         .formatted(node.name(), recorded.stateDirectories(), node.stateDirectories()),
                 "if the record is right, put those directories in the cluster file; otherwise, delete "
-                        + cluster.recovery());
+                        + cluster.state(StateFile.RECOVERY));
     }
 
     private Optional<List<String>> lines() {
-        try {
-            return Optional.of(Files.readAllLines(file(cluster)))
-                    .filter(lines -> lines.size() == LINES && lines.getFirst().equals(identity()));
-        } catch (IOException _) {
-            return Optional.empty();
-        }
+        return Optional.of(cluster.state(StateFile.OWN_RECOVERY).lines())
+                .filter(lines -> lines.size() == LINES && lines.getFirst().equals(identity()));
     }
 
     private String identity() {

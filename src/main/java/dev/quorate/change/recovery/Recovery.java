@@ -19,6 +19,7 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.ProperName;
 import dev.quorate.kernel.output.Report;
@@ -30,7 +31,6 @@ import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -302,7 +302,7 @@ public final class Recovery {
     boolean hasOldData(OperationContext context) {
         return continued
                 .map(RecoveryPhase.PREPARING::equals)
-                .orElseGet(() -> !Files.exists(RecoveryRecord.file(context.clusterDirectory())));
+                .orElseGet(() -> !context.clusterDirectory().has(StateFile.RECOVERY));
     }
 
     /** Whether the interrupted recovery has given all members their new data, so that none is replaced now. */

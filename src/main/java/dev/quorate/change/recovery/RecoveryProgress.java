@@ -15,6 +15,7 @@ import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.format.datadir.DataDirectory;
 import java.time.Clock;
 import java.time.Duration;
@@ -27,7 +28,6 @@ import java.util.Set;
 
 /** Finds out from the hosts how far an interrupted recovery has got. */
 public final class RecoveryProgress {
-    private static final Set<String> RECOVERIES = Set.of(RestoreCluster.NAME, ForceNewCluster.NAME);
 
     private RecoveryProgress() {}
 
@@ -83,7 +83,8 @@ public final class RecoveryProgress {
 
     private static Optional<String> runningNow(KnownCluster cluster) {
         return ClusterLock.holder(cluster.clusterDirectory())
-                .filter(holder -> RECOVERIES.contains(holder.command()))
+                .filter(holder -> holder.subjects()
+                        .contains(UnfinishedOperations.recovery(cluster.name()).key()))
                 .map(ClusterLock.Holder::text);
     }
 

@@ -1,24 +1,18 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.recovery.clients.PauseFiles;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.NodeSpec;
-import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,9 +32,9 @@ import java.util.stream.Stream;
  * @param token the token of the new cluster
  * @param verified whether the new cluster is complete, so that only temporary files are left to delete
  * @param highest the highest revision that the old cluster was known to have; all members must get the same new one
- * @param directories the data directory and that of the log, by member; empty in the records of earlier releases
+ * @param directories the data directory and that of the log, by member; may be empty
  * @param first the only member that gets the data, so that the others copy it from that one; empty if all get it
- * @param pauses whether Patroni is paused in the new data, which must be the same on all members; false in the records of earlier releases
+ * @param pauses whether Patroni is paused in the new data, which must be the same on all members
  */
 public record RecoveryRecord(
         Instant begun,
@@ -77,37 +71,22 @@ public record RecoveryRecord(
         return begun.plus(VALID).isAfter(time);
     }
 
-    static Path file(ClusterDirectory clusterDirectory) {
-        return clusterDirectory.recovery();
-    }
-
     /** Ends the recovery: the next one begins anew. Belongs after the operator was told that it is complete. */
     public static void delete(ClusterDirectory clusterDirectory) {
-        delete(file(clusterDirectory));
-        delete(OwnRecovery.file(clusterDirectory));
+        clusterDirectory.state(StateFile.RECOVERY).delete();
+        clusterDirectory.state(StateFile.OWN_RECOVERY).delete();
         PauseFiles.deleteAll(clusterDirectory);
-    }
-
-    public static void delete(Path journal) {
-        try {
-            Files.deleteIfExists(journal);
-        } catch (IOException e) {
-            throw new OperatorException(Failure.of(ExitCode.IO, "cannot delete " + journal), e);
-        }
     }
 
     /** Empty if there is none, or if it is damaged. */
     public static Optional<RecoveryRecord> read(ClusterDirectory clusterDirectory) {
-        Path file = file(clusterDirectory);
-        try {
-            return Files.exists(file) && Files.size(file) <= MAX_SIZE
-                    ? parse(Files.readAllLines(file)).filter(RecoveryRecord::isWellFormed)
-                    : Optional.empty();
-        } catch (IllegalArgumentException | DateTimeException | CharacterCodingException _) {
-            return Optional.empty();
-        } catch (IOException e) {
-            throw new OperatorException(Failure.of(ExitCode.IO, "cannot read " + file), e);
-        }
+        return clusterDirectory
+                .state(StateFile.RECOVERY)
+                .read(text -> text.length() > MAX_SIZE
+                        ? Optional.<RecoveryRecord>empty()
+                        : parse(text.lines().toList()))
+                .value()
+                .filter(RecoveryRecord::isWellFormed);
     }
 
     /** Returns nothing if the file is incomplete. The lines after the tenth are optional. */
@@ -213,7 +192,11 @@ public record RecoveryRecord(
 
     /** The step that writes it. */
     Step keep(String title, OperationContext context) {
-        return new KeepRecord(context.tools().here(), title, file(context.clusterDirectory()), Optional.of(text()));
+        return new KeepRecord(
+                context.tools().here(),
+                title,
+                context.clusterDirectory().state(StateFile.RECOVERY),
+                Optional.of(text()));
     }
 
     String text() {

@@ -14,6 +14,7 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.state.JournalFile;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
@@ -22,8 +23,6 @@ import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,8 +34,8 @@ import java.util.stream.Stream;
  */
 public record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) implements ClusterOperation {
 
-    static Path journal(ClusterDirectory clusterDirectory, NodeSpec survivor) {
-        return clusterDirectory.path(StateFile.REJOINING, survivor.name());
+    static JournalFile journal(ClusterDirectory clusterDirectory, NodeSpec survivor) {
+        return clusterDirectory.state(StateFile.REJOINING, survivor.name());
     }
 
     /** Records that only this operation is left of the recovery. */
@@ -56,7 +55,7 @@ public record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) 
     public static boolean isDue(KnownCluster cluster, NodeSpec survivor, Recovery recovery, Polling.Condition healthy)
             throws InterruptedException {
         JoinedMembers joined = JoinedMembers.of(cluster.clusterDirectory());
-        return Files.exists(journal(cluster.clusterDirectory(), survivor))
+        return journal(cluster.clusterDirectory(), survivor).exists()
                 && (recovery.members(cluster.spec()).stream().anyMatch(member -> !joined.has(member.name()))
                         || healthy.holds());
     }
@@ -134,7 +133,7 @@ public record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) 
                         .flatMap(List::stream)
                         .toList());
         RecoveryRecord.delete(cluster.clusterDirectory());
-        RecoveryRecord.delete(journal(cluster.clusterDirectory(), survivor));
+        journal(cluster.clusterDirectory(), survivor).delete();
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.quorate.backup.snapshot.OpenedSnapshot;
 import dev.quorate.backup.snapshot.RemoteSnapshot;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.concurrent.Pending;
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.base.time.PointInTime;
@@ -243,7 +244,11 @@ public record RestoreSource(
     public void close() {
         Path file = snapshot.file().toAbsolutePath();
         if (file.startsWith(directory(cluster)) && !isOnRecord(cluster, file)) {
-            RecoveryRecord.delete(file);
+            try {
+                Files.deleteIfExists(file);
+            } catch (IOException e) {
+                throw OperatorException.of(ExitCode.IO, "cannot delete " + file, e);
+            }
         }
     }
 }

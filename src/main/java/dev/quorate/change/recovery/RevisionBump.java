@@ -33,7 +33,7 @@ record RevisionBump(long amount, long highest, EtcdVersion version) {
         }
         highest = Math.max(
                 highest,
-                RecordCopies.read(context.clusterDirectory().identity(), OperationContext.nodes(context.reached()))
+                RecordCopies.read(context.clusterDirectory(), OperationContext.nodes(context.reached()))
                         .newest()
                         .map(ClusterRecord::revision)
                         .orElse(0L));

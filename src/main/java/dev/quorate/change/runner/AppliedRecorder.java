@@ -15,6 +15,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.TlsSwitchRecord;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Step;
@@ -68,10 +69,10 @@ final class AppliedRecorder implements StepGate, PlanListener {
      */
     void begin(Optional<TlsSwitch> recorded) {
         ClusterDirectory directory = cluster.clusterDirectory();
-        orWarn("which settings the members run", journal::migrate);
+
         Optional<TlsSwitch> found = cluster.applied().tlsSwitch();
-        if (!found.equals(recorded) && TlsSwitchRecord.of(directory).equals(recorded)) {
-            TlsSwitchRecord.write(directory, found.orElseThrow());
+        if (!found.equals(recorded) && TlsSwitchRecord.read(directory).value().equals(recorded)) {
+            directory.state(StateFile.TLS_SWITCH).write(TlsSwitchRecord.text(found.orElseThrow()));
         }
         if (cluster.isNew() && cluster.applied().safeDefaults()) {
             journal.setSafeDefaults(true);

@@ -140,9 +140,7 @@ public record BackupReinstaller(ClusterHosts hosts, OperationRunner operations, 
         Optional<InstalledServices.Service> own =
                 new InstalledServices(cluster.clusterDirectory()).of(InstalledServices.Kind.AGENT, member);
         if (own.isEmpty()) {
-            if (!new KnownDestinations(cluster.clusterDirectory().backups())
-                    .all()
-                    .isEmpty()) {
+            if (!KnownDestinations.of(cluster.clusterDirectory()).all().isEmpty()) {
                 invocation.note(
                         "warning: no backup agent was found on the hosts; if it ran on %s, install it again with its earlier flags: %s"
                                 .formatted(member, command));

@@ -3,6 +3,7 @@ package dev.quorate.change.runner;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Hint;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.operation.ClusterOperation;
@@ -18,7 +19,6 @@ import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepGate;
 import dev.quorate.kernel.plan.StepOutcome;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -78,14 +78,12 @@ final class OperationRecorder implements StepGate, PlanListener {
         UnfinishedOperation entry = earlier.map(found -> continuing(found, own)).orElse(own);
         try {
             journal.put(entry.in(State.RUNNING, LockOwner.user(cluster.tools())));
-        } catch (IOException e) {
-            Tolerated.failure("write " + cluster.clusterDirectory().operations(), e);
+        } catch (OperatorException e) {
+            Tolerated.failure("write " + journal.file(), e);
             warnings.accept(
                     "warning: cannot write %s, so 'status' will not report %s if it stops halfway. In that case, run '%s'"
                             .formatted(
-                                    cluster.clusterDirectory().operations(),
-                                    own.name(),
-                                    own.commands().toContinue()));
+                                    journal.file(), own.name(), own.commands().toContinue()));
         }
     }
 
@@ -145,8 +143,8 @@ final class OperationRecorder implements StepGate, PlanListener {
             Function<UnfinishedOperation, Optional<UnfinishedOperation>> change) {
         try {
             journal.update(chosen, change);
-        } catch (IOException e) {
-            Tolerated.failure("record the progress in " + journal.cluster().operations(), e);
+        } catch (OperatorException e) {
+            Tolerated.failure("record the progress in " + journal.file(), e);
         }
     }
 }

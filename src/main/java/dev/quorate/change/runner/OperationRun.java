@@ -17,11 +17,17 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.RecordUse;
 import dev.quorate.change.step.member.RemoveMember;
+import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClusterLock;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.UnattendedRepair;
+import dev.quorate.cluster.migration.Migration;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.UsableHints;
+import dev.quorate.cluster.records.OperationJournal;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.kernel.command.CommandRestart;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
@@ -107,7 +113,37 @@ final class OperationRun implements AutoCloseable {
 
     PlanReport withDirectoryLocked(ClusterLock.Work<PlanReport> phases) throws Exception {
         try (operator) {
-            return ClusterLock.during(cluster.clusterDirectory(), operation.name(), tools.clock(), phases);
+            return ClusterLock.during(
+                    cluster.clusterDirectory(), operation.name(), subjects(), tools.clock(), afterAnother -> {
+                        boolean converted = Migration.convert(cluster.clusterDirectory());
+                        // The earlier operations of this command have changed the records too, and it knows of that.
+                        if ((afterAnother || converted)
+                                && !cluster.applied().hasFilesOf(AppliedSettings.read(cluster.clusterDirectory()))) {
+                            request.invocation()
+                                    .note(cluster.name() + " was changed since this command began; reading it again");
+                            throw new CommandRestart();
+                        }
+                        return phases.run();
+                    });
+        }
+    }
+
+    private List<String> subjects() {
+        return Stream.concat(
+                        operation.records(cluster).stream(),
+                        operation.isRecovery() && operation.recordUse() != RecordUse.FENCE
+                                ? Stream.of(UnfinishedOperations.recovery(cluster.name()))
+                                : Stream.empty())
+                .map(UnfinishedOperation::key)
+                .toList();
+    }
+
+    /** Whichever command has given all members the same file has reached the goal of an unfinished {@code cluster up}. */
+    void endReachedChange() {
+        if (!cluster.applied().isUniform()
+                && AppliedSettings.read(cluster.clusterDirectory()).isUniform()) {
+            new OperationJournal(cluster.clusterDirectory())
+                    .remove(entry -> entry.kind() == UnfinishedOperation.Kind.SETTINGS);
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.Optional;
  * <ol>
  *   <li>Ask the hosts how far a switch to TLS is. Name the edits of the cluster file, and the other operations that are
  *       unfinished. A dry run shows the plan, and ends here.
- *   <li>Lock the cluster's directory on this machine.
+ *   <li>Lock the cluster's directory on this machine. If another console has changed the applied settings meanwhile, begin again.
  *   <li>Show the plan and ask, until the hosts need nothing that was not shown. If they need nothing at all, go to 9.
  *   <li>Connect to the hosts, lock them, and compare their shared record with the copy on this machine.
  *   <li>Refuse if the operation must wait for an unfinished one, or lacks a prerequisite.
@@ -123,6 +123,7 @@ public final class OperationRunner {
             return report;
         }
         request.operation().done(request.invocation(), cluster, report);
+        run.endReachedChange();
         if (!run.hasLockedHosts()) {
             ShareJournal.run(this, request.invocation(), cluster);
         }

@@ -3,6 +3,7 @@ package dev.quorate.change.schedule;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.session.StateDirectory;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -66,7 +67,8 @@ public record BackupAgentLayout(NodeLayout member) {
     Path started() {
         return new ClusterDirectory(
                         new StateDirectory(state()).cluster(member.spec().name()))
-                .backups();
+                .state(StateFile.BACKUPS)
+                .path();
     }
 
     private String name() {

@@ -3,6 +3,7 @@ package dev.quorate.change.tls;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.home.TlsSwitchRecord;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
@@ -32,7 +33,7 @@ final class RecordTlsPhase implements ForwardingStep {
         return new KeepRecord(
                 cluster.tools().here(),
                 TITLE,
-                cluster.clusterDirectory().tlsSwitch(),
+                cluster.clusterDirectory().state(StateFile.TLS_SWITCH),
                 change.map(TlsSwitchRecord::text));
     }
 

@@ -16,6 +16,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.TlsSwitchRecord;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.Stage;
@@ -46,7 +47,12 @@ record TlsStages(
         Optional<TlsSwitch> recorded) {
 
     TlsStages(OperationContext cluster, TlsSwitch change, PlanOptions options, TurnOnTls.Reconnection reconnection) {
-        this(cluster, change, options, reconnection, TlsSwitchRecord.of(cluster.clusterDirectory()));
+        this(
+                cluster,
+                change,
+                options,
+                reconnection,
+                TlsSwitchRecord.read(cluster.clusterDirectory()).value());
     }
 
     List<Stage> forward() {
@@ -183,7 +189,7 @@ record TlsStages(
         return Stage.of(new KeepRecord(
                 cluster.tools().here(),
                 RecordTlsPhase.TITLE,
-                cluster.clusterDirectory().applied(),
+                cluster.clusterDirectory().state(StateFile.APPLIED),
                 Optional.of(cluster.cluster().document().text())));
     }
 
@@ -212,7 +218,8 @@ record TlsStages(
     }
 
     private boolean hasReached(Phase phase) {
-        return TlsSwitchRecord.of(cluster.clusterDirectory())
+        return TlsSwitchRecord.read(cluster.clusterDirectory())
+                .value()
                 .map(now -> recorded.equals(Optional.of(now)) ? change : now)
                 .filter(now -> !now.phase().isBefore(phase))
                 .isPresent();

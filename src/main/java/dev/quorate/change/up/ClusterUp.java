@@ -27,6 +27,7 @@ import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckPreconditions;
@@ -322,7 +323,7 @@ public record ClusterUp(List<NodeSpec> added, PlanOptions options, Ending ending
         return new KeepRecord(
                 cluster.tools().here(),
                 "record new addresses",
-                cluster.clusterDirectory().applied(),
+                cluster.clusterDirectory().state(StateFile.APPLIED),
                 Optional.of(cluster.cluster().document().text()));
     }
 }

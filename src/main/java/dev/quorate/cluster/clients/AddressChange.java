@@ -1,22 +1,16 @@
 package dev.quorate.cluster.clients;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.AtomicFile;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.application.Application;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Client URLs are added to a cluster, or go away.
@@ -36,7 +30,8 @@ public record AddressChange(List<String> before, List<String> after, Set<String>
         if (before.isEmpty() || Set.copyOf(before).equals(Set.copyOf(after))) {
             return Optional.empty();
         }
-        Set<String> recorded = read(directory.addedEndpoints());
+        Set<String> recorded =
+                Set.copyOf(directory.state(StateFile.ADDED_ENDPOINTS).lines());
         // Once all earlier URLs are gone, clients that still work know the present ones.
         return Optional.of(
                 new AddressChange(before, after, recorded.containsAll(before) ? Set.of() : recorded, planned));
@@ -81,25 +76,11 @@ public record AddressChange(List<String> before, List<String> after, Set<String>
         return members.stream().map(new MemberUrls(spec)::advertiseClients).toList();
     }
 
-    private static Set<String> read(Path file) {
-        try {
-            return Files.exists(file) ? Set.copyOf(Files.readAllLines(file)) : Set.of();
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot read " + file, e);
-        }
-    }
-
     @Override
     public void begin(ClusterDirectory directory) {
         Set<String> all = new TreeSet<>(added);
         after.stream().filter(url -> !before.contains(url)).forEach(all::add);
-        try {
-            AtomicFile.write(
-                    directory.addedEndpoints(),
-                    all.stream().map(url -> url + "\n").collect(Collectors.joining()));
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot write " + directory.addedEndpoints(), e);
-        }
+        directory.state(StateFile.ADDED_ENDPOINTS).setLines(all);
     }
 
     private List<String> removed() {

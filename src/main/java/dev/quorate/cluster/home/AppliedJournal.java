@@ -1,133 +1,87 @@
 package dev.quorate.cluster.home;
 
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.AtomicFile;
-import dev.quorate.base.job.Tolerated;
+import dev.quorate.cluster.state.JournalFile;
 import dev.quorate.cluster.state.StateFile;
-import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.cluster.state.Stored;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.ClusterFile;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/**
- * Reads and writes the {@link AppliedSettings} of a cluster. The file of the target is empty if there is none. It is missing only in an
- * {@link EarlierJournal}.
- */
+/** Reads and writes the {@link AppliedSettings} of a cluster. The file of the target is empty if there is none. */
 public record AppliedJournal(ClusterDirectory directory) {
 
-    static final String BACKUP = ".before";
-
     AppliedSettings read() {
-        AppliedSettings stored = stored();
-        return Files.exists(directory.target()) ? stored : new EarlierJournal(directory).completed(stored);
-    }
-
-    private AppliedSettings stored() {
         Map<String, ClusterDocument> switched = new TreeMap<>();
-        memberFiles().stream()
-                .filter(name -> NodeSpec.isValidName(name) && !name.endsWith(BACKUP))
-                .forEach(name -> valid(directory.moves().resolve(name)).ifPresent(file -> switched.put(name, file)));
+        directory
+                .keys(StateFile.MOVES)
+                .forEach(name -> document(directory.state(StateFile.MOVES, name))
+                        .value()
+                        .ifPresent(file -> switched.put(name, file)));
+        // The file of an adopted cluster lists all its options.
+        boolean safeDefaults = directory.has(StateFile.SAFE_DEFAULTS) && !directory.has(StateFile.ADOPTED);
         var settings = new AppliedSettings(
-                complete(), switched, Optional.empty(), TlsSwitchRecord.of(directory), hasSafeDefaults());
-        return valid(directory.target()).map(settings::towards).orElse(settings);
+                complete(),
+                switched,
+                Optional.empty(),
+                TlsSwitchRecord.read(directory).value(),
+                safeDefaults);
+        return document(target()).value().map(settings::towards).orElse(settings);
     }
 
-    /** The files that exist, and cannot be read. */
-    public List<Path> damaged() {
-        return Stream.concat(
-                        Stream.of(directory.applied(), directory.target()),
-                        memberFiles().stream()
-                                .filter(name -> NodeSpec.isValidName(name) && !name.endsWith(BACKUP))
-                                .map(directory.moves()::resolve))
-                .filter(file -> file.toFile().length() > 0 && valid(file).isEmpty())
-                .toList();
+    private JournalFile applied() {
+        return directory.state(StateFile.APPLIED);
     }
 
-    /** @throws OperatorException if a file is damaged, because an unapplied edit would then pass for what the members run */
-    public void requireSound() {
-        List<Path> damaged = damaged();
-        if (!damaged.isEmpty()) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "%s is damaged or from a newer release, so the settings that the members run are not known"
-                            .formatted(damaged.getFirst()),
-                    "get it back from the hosts with 'cluster adopt %s --update'; if they have no record, undo any unapplied edit of the cluster file, and delete that file"
-                            .formatted(directory.name()));
-        }
-    }
-
-    /** The file of an adopted cluster lists all its options. */
-    private boolean hasSafeDefaults() {
-        return Files.exists(directory.path(StateFile.SAFE_DEFAULTS)) && !Files.exists(directory.adopted());
+    private JournalFile target() {
+        return directory.state(StateFile.TARGET);
     }
 
     /** See {@link AppliedSettings#safeDefaults}. */
     public void setSafeDefaults(boolean present) {
-        write(directory.path(StateFile.SAFE_DEFAULTS), present ? Optional.of("") : Optional.empty());
+        directory.state(StateFile.SAFE_DEFAULTS).set(present ? Optional.of("") : Optional.empty());
     }
 
-    /** The first releases kept only the saved cluster file. */
-    private Optional<ClusterDocument> complete() {
-        return valid(Files.exists(directory.applied()) ? directory.applied() : directory.file());
+    /** Without a record, the saved cluster file is all that is known. */
+    Optional<ClusterDocument> complete() {
+        return document(applied().exists() ? applied() : new JournalFile(StateFile.APPLIED, directory.file()))
+                .value();
     }
 
     /** See {@link AppliedSettings#isWithoutCertificates}. It needs none of the other files. */
     boolean isWithoutCertificates() {
-        return new AppliedSettings(valid(directory.applied()), Map.of(), Optional.empty(), Optional.empty(), false)
+        return new AppliedSettings(document(applied()).value(), Map.of(), Optional.empty(), Optional.empty(), false)
                 .isWithoutCertificates();
     }
 
-    private List<String> memberFiles() {
-        return Stream.ofNullable(directory.moves().toFile().list())
-                .flatMap(Stream::of)
-                .sorted()
-                .toList();
-    }
-
-    static Optional<ClusterDocument> valid(Path file) {
-        if (file.toFile().length() == 0) {
-            return Optional.empty();
-        }
-        try {
-            ClusterDocument document = ClusterFile.read(file);
-            document.spec();
-            return Optional.of(document);
-        } catch (OperatorException e) {
-            Tolerated.failure("read " + file, e); // damaged, or written by a console with other rules
-            return Optional.empty();
-        }
-    }
-
-    /** Gives the journal of an earlier release its target, before an operation writes the files that it is derived from. */
-    public void migrate() {
-        if (Files.exists(directory.applied()) && !Files.exists(directory.target())) {
-            AppliedSettings settings = read();
-            changes(stored(), settings).forEach(AppliedJournal::write);
-            setTarget(settings.target().map(ClusterDocument::text));
-        }
+    /** The cluster file in {@code file}. An empty target is absent. */
+    public static Stored<ClusterDocument> document(JournalFile file) {
+        Stored<ClusterDocument> found = file.read(text -> Optional.of(text)
+                .filter(Predicate.not(String::isEmpty))
+                .map(_ -> ClusterFile.read(file.path()))
+                .filter(document -> document.faults().isEmpty()));
+        boolean none = file.kind() == StateFile.TARGET
+                && found.isUnusable()
+                && file.text().equals(Optional.of(""));
+        return none ? new Stored.Absent<>() : found;
     }
 
     /** For a journal whose other files were copied from the hosts. */
     public void setTarget(Optional<String> text) {
-        write(directory.target(), Optional.of(text.orElse("")));
+        target().write(text.orElse(""));
     }
 
     /** @throws OperatorException if the journal cannot be written */
     public void update(UnaryOperator<AppliedSettings> change) {
-        migrate();
         AppliedSettings before = read();
-        changes(before, change.apply(before)).forEach(AppliedJournal::write);
+        changes(before, change.apply(before)).forEach(JournalFile::set);
     }
 
     /**
@@ -136,48 +90,46 @@ public record AppliedJournal(ClusterDirectory directory) {
      *
      * @param beforeFile saves what the members run, if only the old file has that
      */
-    public record Retargeting(Map<Path, Optional<String>> beforeFile, Map<Path, Optional<String>> afterFile) {}
+    public record Retargeting(
+            Map<JournalFile, Optional<String>> beforeFile, Map<JournalFile, Optional<String>> afterFile) {}
 
     public Retargeting towards(AppliedSettings before, ClusterDocument file) {
-        Optional<String> target =
-                changes(before, before.towards(file)).getOrDefault(directory.target(), Optional.empty());
-        Map<Path, Optional<String>> present = new LinkedHashMap<>();
-        if (target.isPresent() && !Files.exists(directory.applied())) {
+        Optional<String> target = changes(before, before.towards(file)).getOrDefault(target(), Optional.empty());
+        Map<JournalFile, Optional<String>> present = new LinkedHashMap<>();
+        if (target.isPresent() && !directory.has(StateFile.APPLIED)) {
             texts(before).forEach((path, text) -> present.put(path, Optional.of(text)));
         }
-        return new Retargeting(present, target.isPresent() ? Map.of(directory.target(), target) : Map.of());
+        return new Retargeting(present, target.isPresent() ? Map.of(target(), target) : Map.of());
     }
 
     /** Makes {@code file} the target. {@code writeFile} saves it as the cluster file. */
     void retarget(ClusterDocument file, Runnable writeFile) {
-        migrate();
         Retargeting changes = towards(read(), file);
-        changes.beforeFile().forEach(AppliedJournal::write);
+        changes.beforeFile().forEach(JournalFile::set);
         writeFile.run();
-        changes.afterFile().forEach(AppliedJournal::write);
+        changes.afterFile().forEach(JournalFile::set);
     }
 
     /** See {@link AppliedSettings#abandoned}. An unfinished recovery keeps its target. */
     public void abandonTarget() {
-        if (!Files.exists(directory.recovery())) {
+        if (!directory.has(StateFile.RECOVERY)) {
             update(AppliedSettings::abandoned);
         }
     }
 
     /** Records that all members run {@code file}, whatever was recorded before. */
     void complete(ClusterDocument file) {
-        write(directory.applied(), Optional.of(file.text()));
+        applied().write(file.text());
         setTarget(Optional.empty());
-        memberFiles().forEach(name -> write(directory.moves().resolve(name), Optional.empty()));
-        write(directory.moves(), Optional.empty());
+        directory.files(StateFile.MOVES).forEach(JournalFile::delete);
     }
 
     /** The files to write, in this order, to get from one value to another. A file without a text is to be deleted. */
-    public Map<Path, Optional<String>> changes(AppliedSettings before, AppliedSettings after) {
-        Map<Path, String> old = texts(before);
-        Map<Path, String> wanted = texts(after);
-        Map<Path, Optional<String>> changes = new LinkedHashMap<>();
-        if (!old.equals(wanted) && !Files.exists(directory.applied())) {
+    public Map<JournalFile, Optional<String>> changes(AppliedSettings before, AppliedSettings after) {
+        Map<JournalFile, String> old = texts(before);
+        Map<JournalFile, String> wanted = texts(after);
+        Map<JournalFile, Optional<String>> changes = new LinkedHashMap<>();
+        if (!old.equals(wanted) && !directory.has(StateFile.APPLIED)) {
             old.clear();
         }
         Stream.concat(wanted.keySet().stream(), old.keySet().stream())
@@ -186,24 +138,11 @@ public record AppliedJournal(ClusterDirectory directory) {
         return changes;
     }
 
-    private Map<Path, String> texts(AppliedSettings settings) {
-        Map<Path, String> texts = new LinkedHashMap<>();
-        settings.complete().ifPresent(file -> texts.put(directory.applied(), file.text()));
-        settings.switched().forEach((name, file) -> texts.put(directory.moves().resolve(name), file.text()));
-        texts.put(
-                directory.target(), settings.target().map(ClusterDocument::text).orElse(""));
+    private Map<JournalFile, String> texts(AppliedSettings settings) {
+        Map<JournalFile, String> texts = new LinkedHashMap<>();
+        settings.complete().ifPresent(file -> texts.put(applied(), file.text()));
+        settings.switched().forEach((name, file) -> texts.put(directory.state(StateFile.MOVES, name), file.text()));
+        texts.put(target(), settings.target().map(ClusterDocument::text).orElse(""));
         return texts;
-    }
-
-    private static void write(Path file, Optional<String> text) {
-        try {
-            if (text.isPresent()) {
-                AtomicFile.write(file, text.get());
-            } else {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot write " + file, e);
-        }
     }
 }

@@ -54,13 +54,22 @@ public record AppliedSettings(
                 .toList();
     }
 
+    /** Whether {@code other} has the same cluster files. */
+    public boolean hasFilesOf(AppliedSettings other) {
+        return switched.keySet().equals(other.switched.keySet()) && texts().equals(other.texts());
+    }
+
+    private List<String> texts() {
+        return all().stream().map(ClusterDocument::text).toList();
+    }
+
     /** Whether all members run the same file. */
     public boolean isUniform() {
         return target.isEmpty() && switched.isEmpty();
     }
 
     /** Whether {@code file} is the one that all members matched last. */
-    boolean wasCompletedWith(ClusterDocument file) {
+    public boolean wasCompletedWith(ClusterDocument file) {
         return complete.filter(last -> last.text().equals(file.text())).isPresent();
     }
 

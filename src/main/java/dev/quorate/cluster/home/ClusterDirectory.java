@@ -1,16 +1,15 @@
 package dev.quorate.cluster.home;
 
+import dev.quorate.cluster.state.JournalFile;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.file.ClusterFile;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -87,22 +86,33 @@ public record ClusterDirectory(Path directory, Path copies) {
         return copies.resolve("journal");
     }
 
-    public Path path(StateFile kind) {
-        return path(kind, "");
+    public JournalFile state(StateFile kind) {
+        return state(kind, "");
+    }
+
+    public boolean has(StateFile kind) {
+        return state(kind).exists();
     }
 
     /** @param key the member or the ID, for a kind that has one file for each */
-    public Path path(StateFile kind, String key) {
-        return journal().resolve(kind.fileName() + key);
+    public JournalFile state(StateFile kind, String key) {
+        return new JournalFile(kind, journal().resolve(kind.fileName() + key));
     }
 
     /** The existing files of one kind. */
-    public List<Path> files(StateFile kind) {
-        return kind.namesIn(journal()).stream().map(journal()::resolve).toList();
+    public List<JournalFile> files(StateFile kind) {
+        return keys(kind).stream().map(key -> state(kind, key)).toList();
+    }
+
+    /** The members or IDs for which there is a file of this kind. */
+    public List<String> keys(StateFile kind) {
+        return kind.namesIn(journal()).stream()
+                .map(name -> name.substring(kind.fileName().length()))
+                .toList();
     }
 
     /** The existing files that {@code deletion} applies to. The record of the members is last, so that an interrupted removal is repeated. */
-    public List<Path> files(StateFile.Deletion deletion) {
+    public List<JournalFile> files(StateFile.Deletion deletion) {
         return Stream.of(StateFile.values())
                 .filter(kind -> kind.deletion() == deletion)
                 .sorted(Comparator.comparing(StateFile.JOINED::equals))
@@ -110,42 +120,28 @@ public record ClusterDirectory(Path directory, Path copies) {
                 .toList();
     }
 
-    public Path adopted() {
-        return path(StateFile.ADOPTED);
-    }
-
-    public Path adoptionVerified() {
-        return path(StateFile.ADOPTION_VERIFIED);
-    }
-
     /** @param read the addresses of the members that were inspected, if others were not */
     public void recordAdoption(String name, List<String> read) {
-        ClusterFile.write(
-                adopted(),
-                name + "\n"
-                        + read.stream().map(address -> "read " + address + "\n").collect(Collectors.joining()),
-                true);
+        state(StateFile.ADOPTED)
+                .setLines(Stream.concat(Stream.of(name), read.stream().map("read "::concat))
+                        .toList());
     }
 
     /** Whether an incomplete adoption has inspected the member at {@code address}. */
     boolean wasRead(String address) {
-        try {
-            return Files.readAllLines(adopted()).contains("read " + address);
-        } catch (IOException _) {
-            return false; // the host is then compared with the cluster file
-        }
+        return state(StateFile.ADOPTED).lines().contains("read " + address);
     }
 
     /** Records that the cluster file of an adopted cluster has been compared with all hosts. */
     public void recordAdoptionVerified() {
         if (isAdopted()) {
-            ClusterFile.write(adoptionVerified(), "", true);
+            state(StateFile.ADOPTION_VERIFIED).write("");
         }
     }
 
     /** Whether the cluster was adopted, not built by this console. */
     public boolean isAdopted() {
-        return Files.exists(adopted()) && Files.exists(joined());
+        return has(StateFile.ADOPTED) && has(StateFile.JOINED);
     }
 
     /**
@@ -154,7 +150,7 @@ public record ClusterDirectory(Path directory, Path copies) {
      */
     public boolean hasCertificatesFromElsewhere() {
         return isAdopted()
-                || (Files.exists(joined())
+                || (has(StateFile.JOINED)
                         && !hasMemberCertificates()
                         && !new AppliedJournal(this).isWithoutCertificates());
     }
@@ -168,77 +164,5 @@ public record ClusterDirectory(Path directory, Path copies) {
         PkiStore store = PkiStore.at(pki(), Clock.systemUTC());
         return store.hasMemberCertificates()
                 || store.below(ClusterAuthority.PEER_DIRECTORY).hasMemberCertificates();
-    }
-
-    Path target() {
-        return path(StateFile.TARGET);
-    }
-
-    Path moves() {
-        return path(StateFile.MOVES);
-    }
-
-    public Path recovery() {
-        return path(StateFile.RECOVERY);
-    }
-
-    public Path ownRecovery() {
-        return path(StateFile.OWN_RECOVERY);
-    }
-
-    public Path backups() {
-        return path(StateFile.BACKUPS);
-    }
-
-    public Path schedule() {
-        return path(StateFile.SCHEDULE);
-    }
-
-    public Path backupServices() {
-        return path(StateFile.BACKUP_SERVICES);
-    }
-
-    public Path applied() {
-        return path(StateFile.APPLIED);
-    }
-
-    public Path operations() {
-        return path(StateFile.OPERATIONS);
-    }
-
-    public Path unfinished() {
-        return path(StateFile.EARLIER_OPERATIONS);
-    }
-
-    public Path sharedBase() {
-        return path(StateFile.SHARED_BASE);
-    }
-
-    public Path rotation() {
-        return path(StateFile.ROTATION);
-    }
-
-    public Path steps() {
-        return path(StateFile.STEPS);
-    }
-
-    public Path tlsSwitch() {
-        return path(StateFile.TLS_SWITCH);
-    }
-
-    public Path joined() {
-        return path(StateFile.JOINED);
-    }
-
-    public Path identity() {
-        return path(StateFile.IDENTITY);
-    }
-
-    public Path revision() {
-        return path(StateFile.REVISION);
-    }
-
-    public Path addedEndpoints() {
-        return path(StateFile.ADDED_ENDPOINTS);
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.output.Visible;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
@@ -60,7 +61,7 @@ public record ClusterDraft(KnownCluster cluster) {
         Function<ClusterDocument, TlsSwitch.Modes> modes = file -> TlsSwitch.Modes.of(applied.inPhase(file));
         boolean sameModes =
                 applied.inForce().map(modes).equals(applied.complete().map(modes));
-        return sameModes || Files.exists(directory.recovery()) ? applied.inForce() : applied.complete();
+        return sameModes || directory.has(StateFile.RECOVERY) ? applied.inForce() : applied.complete();
     }
 
     /** A file from elsewhere may mean another cluster of the same name. A file that Quorate cannot apply only describes its cluster. */
@@ -233,7 +234,7 @@ public record ClusterDraft(KnownCluster cluster) {
 
     /** For a restore: all edits. An unfinished recovery keeps its version and options, with which members may already run. */
     public KnownCluster takeForRestore() {
-        boolean unfinished = Files.exists(cluster.clusterDirectory().recovery());
+        boolean unfinished = cluster.clusterDirectory().has(StateFile.RECOVERY);
         return take(path -> !unfinished || !(path.isIn("etcd") || path.isTuning()))
                 .toCreate();
     }

@@ -10,6 +10,7 @@ import dev.quorate.base.job.Tolerated;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -28,8 +29,9 @@ public final class ClusterLock {
      * Who holds the lock.
      *
      * @param text the command with its user, its process and its start, for messages
+     * @param subjects the keys of the unfinished operations on which it works
      */
-    public record Holder(String command, String text) {}
+    public record Holder(String text, List<String> subjects) {}
 
     private ClusterLock() {}
 
@@ -41,14 +43,29 @@ public final class ClusterLock {
      */
     public static <T> T during(ClusterDirectory clusterDirectory, String command, Clock clock, Work<T> work)
             throws Exception {
+        return during(clusterDirectory, command, List.of(), clock, _ -> work.run());
+    }
+
+    /** Work that must know whether another process has held the lock since this one last did. */
+    @FunctionalInterface
+    public interface Change<T, E extends Exception> {
+        T run(boolean afterAnother) throws E;
+    }
+
+    /** @param subjects see {@link Holder} */
+    public static <T, E extends Exception> T during(
+            ClusterDirectory clusterDirectory, String command, List<String> subjects, Clock clock, Change<T, E> work)
+            throws E, IOException {
         try (LockFile lock = take(clusterDirectory)) {
-            lock.sign("%s of %s, process %d, since %s"
+            boolean afterAnother = lock.followsAnotherProcess();
+            lock.sign("%s of %s, process %d, since %s\n%s"
                     .formatted(
                             command,
                             System.getProperty("user.name"),
                             ProcessHandle.current().pid(),
-                            clock.instant().truncatedTo(ChronoUnit.SECONDS)));
-            return work.run();
+                            clock.instant().truncatedTo(ChronoUnit.SECONDS),
+                            String.join(" ", subjects)));
+            return work.run(afterAnother);
         }
     }
 
@@ -56,7 +73,9 @@ public final class ClusterLock {
         try {
             Optional<LockFile> lock = LockFile.tryTake(clusterDirectory.lock());
             if (lock.isEmpty()) {
-                throw taken(clusterDirectory, LockFile.holder(clusterDirectory.lock()));
+                throw taken(
+                        clusterDirectory,
+                        parse(LockFile.holder(clusterDirectory.lock())).text());
             }
             return lock.get();
         } catch (IOException e) {
@@ -92,11 +111,16 @@ public final class ClusterLock {
         try {
             return Optional.of(LockFile.holder(clusterDirectory.lock()))
                     .filter(holder -> process(holder).isPresent())
-                    .map(holder -> new Holder(holder.split(" of ", 2)[0], holder));
+                    .map(ClusterLock::parse);
         } catch (IOException e) {
             Tolerated.unreadable(clusterDirectory.lock(), e);
             return Optional.empty();
         }
+    }
+
+    private static Holder parse(String signature) {
+        String[] lines = signature.split("\n", 2);
+        return new Holder(lines[0], lines.length > 1 ? List.of(lines[1].split(" ")) : List.of());
     }
 
     private static boolean isOwn(String holder) {

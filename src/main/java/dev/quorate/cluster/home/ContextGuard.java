@@ -6,12 +6,12 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.model.spec.ClusterSpec;
-import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.session.ClusterContexts;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Context;
@@ -20,7 +20,6 @@ import dev.quorate.session.Protection;
 import dev.quorate.session.Reply;
 import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Keeps the name of a protected or managed context from being given to another cluster. Key commands would then go to one cluster and
@@ -144,7 +142,7 @@ public record ContextGuard(ContextStore contexts, Sessions sessions, Connections
     }
 
     private boolean isManaged(String name) {
-        return Files.exists(directory(name).joined());
+        return directory(name).has(StateFile.JOINED);
     }
 
     private ClusterDirectory directory(String name) {
@@ -178,12 +176,7 @@ public record ContextGuard(ContextStore contexts, Sessions sessions, Connections
     private Set<String> addressesOf(String name) {
         Set<String> known = new HashSet<>(addresses(contexts.route(name), contexts.endpoints(name)));
         if (isManaged(name)) {
-            Stream.of(directory(name).applied(), directory(name).file())
-                    .filter(Files::exists)
-                    .map(ClusterFile::read)
-                    .filter(file -> file.faults().isEmpty())
-                    .findFirst()
-                    .ifPresent(file -> known.addAll(addressesOf(file.spec())));
+            AppliedSettings.read(directory(name)).complete().ifPresent(file -> known.addAll(addressesOf(file.spec())));
         }
         return known;
     }

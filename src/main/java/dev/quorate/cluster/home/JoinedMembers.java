@@ -1,12 +1,9 @@
 package dev.quorate.cluster.home;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.state.StateFile;
+import dev.quorate.cluster.state.Stored;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -19,13 +16,27 @@ public record JoinedMembers(List<String> names) {
         names = List.copyOf(names);
     }
 
+    /** If the record is damaged, the cluster still exists, so the members of the applied file stand in. */
     public static JoinedMembers of(ClusterDirectory clusterDirectory) {
-        Path file = clusterDirectory.joined();
-        try {
-            return new JoinedMembers(Files.exists(file) ? Files.readAllLines(file) : List.of());
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot read " + file, e);
-        }
+        Stored<List<String>> names = read(clusterDirectory);
+        return new JoinedMembers(
+                names.isUnusable()
+                        ? new AppliedJournal(clusterDirectory)
+                                .complete()
+                                .map(file -> namesOf(file.spec()))
+                                .orElse(List.of())
+                        : names.value().orElse(List.of()));
+    }
+
+    public static Stored<List<String>> read(ClusterDirectory clusterDirectory) {
+        return clusterDirectory
+                .state(StateFile.JOINED)
+                .read(text -> Optional.of(text.lines().toList())
+                        .filter(names -> names.stream().allMatch(NodeSpec::isValidName)));
+    }
+
+    private static List<String> namesOf(ClusterSpec spec) {
+        return spec.members().stream().map(NodeSpec::name).toList();
     }
 
     /** Whether {@code name} is a new member of a cluster that already exists. */
@@ -39,13 +50,7 @@ public record JoinedMembers(List<String> names) {
 
     /** Records all members of {@code spec}, a cluster that is already running. */
     public static void keep(ClusterDirectory clusterDirectory, ClusterSpec spec) {
-        List<String> names = spec.members().stream().map(NodeSpec::name).toList();
-        try {
-            Files.createDirectories(clusterDirectory.joined().resolveSibling(""));
-            Files.writeString(clusterDirectory.joined(), text(names).orElse(""));
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot write " + clusterDirectory.joined(), e);
-        }
+        clusterDirectory.state(StateFile.JOINED).setLines(namesOf(spec));
     }
 
     /** The content of the record for {@code members}; empty if there are none, so that no record is kept. */

@@ -11,6 +11,7 @@ import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
@@ -103,7 +104,7 @@ public record KnownCluster(
         String place = ClusterFiles.nameOf(file);
         if (saved.contains(place)) {
             var directory = new ClusterDirectory(stateDirectory.cluster(place));
-            if (directory.file().toAbsolutePath().equals(file.toAbsolutePath()) && Files.exists(directory.joined())) {
+            if (directory.file().toAbsolutePath().equals(file.toAbsolutePath()) && directory.has(StateFile.JOINED)) {
                 return withoutDraft(draft, directory);
             }
         }
@@ -152,7 +153,7 @@ public record KnownCluster(
      */
     public KnownCluster toCreate() {
         if (!isNew()
-                || Files.exists(clusterDirectory.adopted())
+                || clusterDirectory.has(StateFile.ADOPTED)
                 || !MemberOwner.of(spec).allows(OwnerTask.CREATE)) {
             return this;
         }
@@ -297,7 +298,7 @@ public record KnownCluster(
     public Optional<ClusterSpec> unverified() {
         if (!clusterDirectory.isAdopted()
                 || !MemberRuntime.of(spec).installation().installsOnHosts()
-                || Files.exists(clusterDirectory.adoptionVerified())) {
+                || clusterDirectory.has(StateFile.ADOPTION_VERIFIED)) {
             return Optional.empty();
         }
         return lastComplete().or(() -> Optional.of(spec));

@@ -1,6 +1,7 @@
 package dev.quorate.cluster.home;
 
 import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.cluster.state.JournalFile;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
@@ -31,7 +32,9 @@ public record ScratchCopy(ClusterDirectory original, Path scratch) {
     /** Fills the scratch directory with the present files. Their times are kept, because records are compared by them. */
     public ClusterDirectory create() throws IOException {
         List<Path> files = Stream.concat(
-                        Stream.of(StateFile.values()).flatMap(kind -> original.files(kind).stream()),
+                        Stream.of(StateFile.values())
+                                .flatMap(kind -> original.files(kind).stream())
+                                .map(JournalFile::path),
                         Stream.of(original.memberAuthority(), original.memberCertificate(), original.memberKey()))
                 .filter(Files::isRegularFile)
                 .toList();

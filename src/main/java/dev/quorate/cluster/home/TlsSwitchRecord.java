@@ -1,16 +1,11 @@
 package dev.quorate.cluster.home;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.AtomicFile;
+import dev.quorate.cluster.state.StateFile;
+import dev.quorate.cluster.state.Stored;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.model.spec.TlsSwitch;
 import dev.quorate.model.spec.TlsSwitch.Modes;
 import dev.quorate.model.spec.TlsSwitch.Phase;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,22 +19,10 @@ public final class TlsSwitchRecord {
 
     private TlsSwitchRecord() {}
 
-    /** @throws OperatorException if the record cannot be read: without it, members would get settings that cut them off */
-    public static Optional<TlsSwitch> of(ClusterDirectory clusterDirectory) {
-        Path file = clusterDirectory.tlsSwitch();
-        if (!Files.exists(file)) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(parse(List.of(Files.readString(file).strip().split("\\s+"))));
-        } catch (NoSuchFileException _) {
-            return Optional.empty(); // the switch has just ended
-        } catch (IOException | IllegalArgumentException _) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "cannot read " + file + ", which records how far the switch to TLS has come",
-                    "restore the file from a backup; or delete it and run 'cluster adopt' with --force");
-        }
+    public static Stored<TlsSwitch> read(ClusterDirectory clusterDirectory) {
+        return clusterDirectory
+                .state(StateFile.TLS_SWITCH)
+                .read(text -> Optional.of(parse(List.of(text.strip().split("\\s+")))));
     }
 
     private static TlsSwitch parse(List<String> words) {
@@ -60,14 +43,5 @@ public final class TlsSwitchRecord {
 
     private static String line(String port, TlsMode from, TlsMode to) {
         return "%s %s %s\n".formatted(port, from, to);
-    }
-
-    /** @throws OperatorException if the record cannot be written */
-    public static void write(ClusterDirectory clusterDirectory, TlsSwitch change) {
-        try {
-            AtomicFile.write(clusterDirectory.tlsSwitch(), text(change));
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot write " + clusterDirectory.tlsSwitch(), e);
-        }
     }
 }

@@ -2,13 +2,10 @@ package dev.quorate.cluster.identity;
 
 import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.base.concurrent.ParallelWork;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.AtomicFile;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.Node;
-import java.io.IOException;
+import dev.quorate.cluster.state.StateFile;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,8 +23,7 @@ public record RecordCopies(Optional<ClusterRecord> here, Map<String, ClusterReco
     /** Matches the copy on any host, for messages. */
     public static final Path PATTERN = Path.of("/var/lib/quorate-*/cluster");
 
-    /** @param file the copy of this machine */
-    public static RecordCopies read(Path file, List<Node> nodes) throws InterruptedException {
+    public static RecordCopies read(ClusterDirectory cluster, List<Node> nodes) throws InterruptedException {
         List<Optional<ClusterRecord>> found =
                 ParallelWork.onHosts(nodes, node -> OnDemandHost.unlessSpared(() -> on(node)));
         Map<String, ClusterRecord> onHosts = new LinkedHashMap<>();
@@ -35,7 +31,7 @@ public record RecordCopies(Optional<ClusterRecord> here, Map<String, ClusterReco
             String name = nodes.get(index).name();
             found.get(index).ifPresent(record -> onHosts.put(name, record));
         }
-        return new RecordCopies(in(file), onHosts);
+        return new RecordCopies(in(cluster), onHosts);
     }
 
     /** The copy on the host of {@code node}. */
@@ -43,23 +39,17 @@ public record RecordCopies(Optional<ClusterRecord> here, Map<String, ClusterReco
         return node.files().present(file(node)).flatMap(found -> RecordText.parse(found.text()));
     }
 
-    /** The copy in {@code file}, on this machine. */
-    public static Optional<ClusterRecord> in(Path file) {
-        return RecordText.parse(text(file));
+    /** The copy on this machine. */
+    public static Optional<ClusterRecord> in(ClusterDirectory cluster) {
+        return cluster.state(StateFile.IDENTITY).read(RecordText::parse).value();
     }
 
     /** Like {@link #in}, but empty unless members are left out. Every line that connects asks this, so others are not parsed. */
-    public static Optional<ClusterRecord> withLeftOut(Path file) {
-        String text = text(file);
-        return text.contains("\nleft-out ") ? RecordText.parse(text) : Optional.empty();
-    }
-
-    private static String text(Path file) {
-        try {
-            return Files.isReadable(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot read " + file, e);
-        }
+    public static Optional<ClusterRecord> withLeftOut(ClusterDirectory cluster) {
+        return cluster.state(StateFile.IDENTITY)
+                .text()
+                .filter(text -> text.contains("\nleft-out "))
+                .flatMap(RecordText::parse);
     }
 
     /** The directory on a member's host that has nothing but the record. */
@@ -79,13 +69,9 @@ public record RecordCopies(Optional<ClusterRecord> here, Map<String, ClusterReco
         return Stream.concat(here.stream(), onHosts.values().stream()).max(ClusterRecord.BY_AGE);
     }
 
-    /** Writes {@code record} to {@code file} on this machine. */
-    public static void write(ClusterRecord record, Path file) {
-        try {
-            AtomicFile.write(file, RecordText.of(record));
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot write " + file, e);
-        }
+    /** Writes {@code record} on this machine. */
+    public static void write(ClusterRecord record, ClusterDirectory cluster) {
+        cluster.state(StateFile.IDENTITY).write(RecordText.of(record));
     }
 
     /** Writes {@code record} to the hosts of {@code nodes}. */

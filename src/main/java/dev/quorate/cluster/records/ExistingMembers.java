@@ -12,10 +12,10 @@ import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
-import java.nio.file.Files;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class ExistingMembers {
     public static Optional<ClusterSpec> find(KnownCluster cluster, List<NodeLayout> reached) {
         ClusterDirectory directory = cluster.clusterDirectory();
         if (!cluster.isNew()
-                || Files.exists(directory.recovery())
+                || directory.has(StateFile.RECOVERY)
                 || !MemberOwner.of(cluster.spec()).allows(OwnerTask.CREATE)) {
             return Optional.empty();
         }

@@ -1,13 +1,8 @@
 package dev.quorate.cluster.records;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.AtomicFile;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.JournalFile;
 import dev.quorate.cluster.state.StateFile;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,19 +14,15 @@ public record ForeignRenewal(ClusterDirectory cluster) {
 
     /** Belongs before the journal is replaced by {@code operations}, the text of the hosts' journal. */
     public void noteIn(String operations) {
-        Optional<String> by = author(operations.lines().flatMap(line -> OperationJournal.parse(line).stream()));
+        Optional<String> by = author(OperationJournal.entries(operations.lines()).stream());
         if (by.isPresent() && !by.equals(author())) {
-            try {
-                AtomicFile.write(mark(), "");
-            } catch (IOException e) {
-                throw OperatorException.of(ExitCode.IO, "cannot write " + mark(), e);
-            }
+            mark().write("");
         }
     }
 
     /** Whether the journal has a renewal that came from the hosts. */
     public boolean isUnfinished() {
-        return Files.exists(mark()) && author().isPresent();
+        return mark().exists() && author().isPresent();
     }
 
     /** Whether the certificates of an unfinished renewal are on another machine. */
@@ -41,15 +32,11 @@ public record ForeignRenewal(ClusterDirectory cluster) {
 
     /** From now on, the renewal in the journal is this machine's. */
     public void takeOver() {
-        try {
-            Files.deleteIfExists(mark());
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot delete " + mark(), e);
-        }
+        mark().delete();
     }
 
-    private Path mark() {
-        return cluster.path(StateFile.FOREIGN_RENEWAL);
+    private JournalFile mark() {
+        return cluster.state(StateFile.FOREIGN_RENEWAL);
     }
 
     private Optional<String> author() {

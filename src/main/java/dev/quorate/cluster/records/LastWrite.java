@@ -8,16 +8,13 @@ import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.adapter.etcd.WatchRequest;
 import dev.quorate.adapter.etcd.WatchResponse;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.JournalFile;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -50,25 +47,25 @@ public record LastWrite(ClusterDirectory cluster) {
         }
         try {
             update(client, leader.get().status().orElseThrow());
-        } catch (IOException | NumberFormatException | OperatorException e) {
+        } catch (NumberFormatException | OperatorException e) {
             // Without the checksum, a loss stays on record.
             Tolerated.failure("record the last write", e);
         }
     }
 
-    private void update(EtcdClient client, EndpointStatus status) throws IOException, InterruptedException {
+    private void update(EtcdClient client, EndpointStatus status) throws InterruptedException {
         var seen = new SeenRevision(cluster);
         Optional<RevisionRecord> lost = seen.contradicting(status.header(), Instant.MAX);
-        Path file = cluster.path(StateFile.LAST_WRITE);
-        String recorded = Files.exists(file) ? Files.readString(file) : "0";
+        JournalFile file = cluster.state(StateFile.LAST_WRITE);
+        String recorded = file.text().orElse("0");
         long revision = status.header().revision();
         if (lost.isEmpty()) {
             if (revision > 1 && !recorded.startsWith(revision + " ")) {
                 // A revision without a readable write, as after a restore, is not asked for again.
-                AtomicFile.write(file, line(client, revision).orElse(revision + " unknown\n"));
+                file.write(line(client, revision).orElse(revision + " unknown\n"));
             }
         } else if (revision > 1 && revision < lost.get().revision()) {
-            Files.deleteIfExists(file); // the original data may lack these writes
+            file.delete(); // the original data may lack these writes
         } else if (lost.get().broken() == RevisionRecord.Break.FELL) {
             long hashed = Long.parseLong(recorded.split(" ", 2)[0]);
             if (hashed >= lost.get().revision()

@@ -22,8 +22,7 @@ public final class LearnedRecord {
     /** The newest record here or on {@code nodes}. Hosts that fail are skipped: the record is needed most when some do. */
     public static Optional<ClusterRecord> newest(KnownCluster cluster, List<Node> nodes) throws InterruptedException {
         List<Optional<ClusterRecord>> found = new ParallelWork(Math.max(1, nodes.size())).all(nodes, LearnedRecord::on);
-        return Stream.concat(
-                        Stream.of(RecordCopies.in(cluster.clusterDirectory().identity())), found.stream())
+        return Stream.concat(Stream.of(RecordCopies.in(cluster.clusterDirectory())), found.stream())
                 .flatMap(Optional::stream)
                 .filter(record -> record.token().equals(cluster.spec().token()))
                 .max(ClusterRecord.BY_AGE);
@@ -71,7 +70,7 @@ public final class LearnedRecord {
     }
 
     private static boolean isNewer(ClusterRecord record, ClusterDirectory clusterDirectory) {
-        return RecordCopies.in(clusterDirectory.identity())
+        return RecordCopies.in(clusterDirectory)
                 .filter(known -> ClusterRecord.BY_AGE.compare(known, record) >= 0)
                 .isEmpty();
     }
@@ -81,11 +80,11 @@ public final class LearnedRecord {
         if (!isNewer(record, clusterDirectory)) {
             return;
         }
-        if (RecordCopies.in(clusterDirectory.identity())
+        if (RecordCopies.in(clusterDirectory)
                 .filter(known -> known.since().equals(record.since()))
                 .isEmpty()) {
             RevisionRecord.write(clusterDirectory, record.revision(), record.since());
         }
-        RecordCopies.write(record, clusterDirectory.identity());
+        RecordCopies.write(record, clusterDirectory);
     }
 }

@@ -1,15 +1,10 @@
 package dev.quorate.cluster.records;
 
-import dev.quorate.base.files.AtomicFile;
-import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.state.StateFile;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +15,7 @@ public record MissingDisks(List<Mount> disks) {
 
     public static final MissingDisks NONE = new MissingDisks(List.of());
 
-    /** @param member empty in a record of an earlier release */
+    /** @param member empty if that is not on record */
     public record Mount(String member, Path mountPoint) {
 
         private static Mount parse(String line) {
@@ -29,19 +24,17 @@ public record MissingDisks(List<Mount> disks) {
         }
 
         private String line() {
-            return (member.isEmpty() ? "" : member + "\t") + mountPoint + "\n";
+            return (member.isEmpty() ? "" : member + "\t") + mountPoint;
         }
     }
 
     /** None if the record cannot be read, so that the loss is still reported. */
     public static MissingDisks of(ClusterDirectory cluster) {
-        try {
-            return new MissingDisks(
-                    Files.readAllLines(file(cluster)).stream().map(Mount::parse).toList());
-        } catch (IOException | InvalidPathException e) {
-            Tolerated.unreadable(file(cluster), e);
-            return NONE;
-        }
+        return cluster.state(StateFile.MISSING_DISKS)
+                .read(text -> Optional.of(
+                        new MissingDisks(text.lines().map(Mount::parse).toList())))
+                .value()
+                .orElse(NONE);
     }
 
     public MissingDisks and(List<Mount> more) {
@@ -62,15 +55,8 @@ public record MissingDisks(List<Mount> disks) {
                 .toList();
     }
 
-    void write(ClusterDirectory cluster) throws IOException {
-        if (disks.isEmpty()) {
-            Files.deleteIfExists(file(cluster));
-        } else {
-            AtomicFile.write(file(cluster), disks.stream().map(Mount::line).collect(Collectors.joining()));
-        }
-    }
-
-    private static Path file(ClusterDirectory cluster) {
-        return cluster.path(StateFile.MISSING_DISKS);
+    void write(ClusterDirectory cluster) {
+        cluster.state(StateFile.MISSING_DISKS)
+                .setLines(disks.stream().map(Mount::line).toList());
     }
 }

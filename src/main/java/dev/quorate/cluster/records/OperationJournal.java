@@ -1,25 +1,22 @@
 package dev.quorate.cluster.records;
 
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.records.UnfinishedOperation.Commands;
 import dev.quorate.cluster.records.UnfinishedOperation.Kind;
 import dev.quorate.cluster.records.UnfinishedOperation.Progress;
 import dev.quorate.cluster.records.UnfinishedOperation.State;
+import dev.quorate.cluster.state.JournalFile;
+import dev.quorate.cluster.state.StateFile;
+import dev.quorate.cluster.state.Stored;
 import dev.quorate.kernel.output.Visible;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,15 +29,33 @@ public record OperationJournal(ClusterDirectory cluster) {
     private static final String SEPARATOR = "\t";
     private static final int FIELDS = 10;
 
+    /** An entry of any release. */
+    private static final Pattern ENTRY = Pattern.compile("[A-Z_]+\t[^\t]*\t[^\t]*\t[A-Z_]+(\t[^\t]*){6,}");
+
     /** The journal has these as exclusive only when they are ahead of the cluster file. A pause is recorded on the hosts. */
     private static final Set<Kind> CAN_BE_AHEAD = Set.of(Kind.ROTATION, Kind.SHRINK, Kind.REPLACEMENT);
 
-    /** A line that is damaged, or of a kind that a later release has added, is skipped. */
+    public JournalFile file() {
+        return cluster.state(StateFile.OPERATIONS);
+    }
+
+    /** The entries that can be read. Changes are refused if there are others. */
     public List<UnfinishedOperation> read() {
-        return Stream.concat(
-                        lines(cluster.operations()).flatMap(line -> parse(line).stream()),
-                        lines(cluster.unfinished()).flatMap(line -> parseEarlierFormat(line).stream()))
-                .toList();
+        return entries(file().lines().stream());
+    }
+
+    Stored<List<UnfinishedOperation>> readWhole() {
+        return file().read(
+                        text -> Optional.of(entries(text.lines()))
+                                .filter(all -> all.size() == text.lines().count()),
+                        text -> text.lines()
+                                .anyMatch(line -> ENTRY.matcher(line).matches()
+                                        && parse(line).isEmpty()));
+    }
+
+    /** Skips the lines that are damaged, or of a kind that a later release has added. */
+    static List<UnfinishedOperation> entries(Stream<String> lines) {
+        return lines.flatMap(line -> parse(line).stream()).toList();
     }
 
     public Optional<UnfinishedOperation> find(UnfinishedOperation operation) {
@@ -48,15 +63,15 @@ public record OperationJournal(ClusterDirectory cluster) {
     }
 
     /** Adds {@code operation}, in place of an earlier entry for it. */
-    public void put(UnfinishedOperation operation) throws IOException {
+    public void put(UnfinishedOperation operation) {
         write(Stream.concat(read().stream().filter(other -> !other.isSameAs(operation)), Stream.of(operation))
                 .toList());
     }
 
     /** Changes the entries that are {@code chosen}. One that becomes empty is removed. */
     public void update(
-            Predicate<UnfinishedOperation> chosen, Function<UnfinishedOperation, Optional<UnfinishedOperation>> change)
-            throws IOException {
+            Predicate<UnfinishedOperation> chosen,
+            Function<UnfinishedOperation, Optional<UnfinishedOperation>> change) {
         List<UnfinishedOperation> all = read();
         if (all.stream().anyMatch(chosen)) {
             write(all.stream()
@@ -67,33 +82,11 @@ public record OperationJournal(ClusterDirectory cluster) {
 
     /** @throws OperatorException if the journal cannot be written, because the operations would still count as unfinished */
     public void remove(Predicate<UnfinishedOperation> ended) {
-        try {
-            update(ended, _ -> Optional.empty());
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot write " + cluster.operations(), e);
-        }
+        update(ended, _ -> Optional.empty());
     }
 
-    private void write(List<UnfinishedOperation> operations) throws IOException {
-        if (operations.isEmpty()) {
-            Files.deleteIfExists(cluster.operations());
-        } else {
-            AtomicFile.write(cluster.operations(), text(operations));
-        }
-        Files.deleteIfExists(cluster.unfinished());
-    }
-
-    static Stream<String> lines(Path file) {
-        try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines();
-        } catch (NoSuchFileException _) {
-            return Stream.empty();
-        } catch (IOException e) {
-            if (!Files.exists(file)) {
-                return Stream.empty();
-            }
-            throw OperatorException.of(ExitCode.IO, "cannot read " + file, e);
-        }
+    private void write(List<UnfinishedOperation> operations) {
+        file().set(Optional.of(text(operations)).filter(text -> !text.isEmpty()));
     }
 
     /** The journal that has {@code operations}. */
@@ -142,22 +135,5 @@ public record OperationJournal(ClusterDirectory cluster) {
             Tolerated.failure("read an entry of the journal", e);
             return Optional.empty();
         }
-    }
-
-    /** Format 7 has the name of a member that has left, or {@code *} for the return to the old CA, and the command that continues. */
-    private Optional<UnfinishedOperation> parseEarlierFormat(String line) {
-        String[] parts = line.split(" ", 2);
-        if (parts.length < 2) {
-            return Optional.empty();
-        }
-        if (parts[0].equals("*")) {
-            return Optional.of(UnfinishedOperations.returnToOldAuthority(cluster.name()));
-        }
-        Kind kind = parts[1].startsWith("cluster shrink") ? Kind.SHRINK : Kind.REPLACEMENT;
-        return Optional.of(UnfinishedOperations.afterLeaving(
-                UnfinishedOperation.of(kind, parts[1], cluster.name())
-                        .about(parts[0])
-                        .continuedBy(parts[1]),
-                cluster.name()));
     }
 }

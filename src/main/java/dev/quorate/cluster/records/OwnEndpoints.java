@@ -91,7 +91,7 @@ public record OwnEndpoints(
 
     private boolean hasHad(long id) {
         return new SeenRevision(directory).of(id).isPresent()
-                || RecordCopies.in(directory.identity())
+                || RecordCopies.in(directory)
                         .filter(record ->
                                 record.clusterId() == id || record.retired().contains(id))
                         .isPresent();
@@ -99,7 +99,7 @@ public record OwnEndpoints(
 
     private boolean hasKnownId() {
         return new SeenRevision(directory).exists()
-                || RecordCopies.in(directory.identity()).isPresent();
+                || RecordCopies.in(directory).isPresent();
     }
 
     private static boolean hasPeer(ClusterSpec cluster, List<String> urls) {

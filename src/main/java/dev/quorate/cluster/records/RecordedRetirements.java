@@ -10,7 +10,6 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.RecordCopies;
 import dev.quorate.session.StateDirectory;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -56,7 +55,7 @@ public final class RecordedRetirements implements RetiredMembers {
     @Override
     public boolean wasReplaced(long before, long now) {
         return Stream.of(clusters())
-                .flatMap(name -> RecordCopies.in(identity(name)).stream())
+                .flatMap(name -> RecordCopies.in(new ClusterDirectory(stateDirectory.cluster(name))).stream())
                 .anyMatch(
                         record -> record.clusterId() == now && record.retired().contains(before));
     }
@@ -65,15 +64,12 @@ public final class RecordedRetirements implements RetiredMembers {
         return Objects.requireNonNullElse(stateDirectory.clusters().toFile().list(), new String[0]);
     }
 
-    private Path identity(String cluster) {
-        return new ClusterDirectory(stateDirectory.cluster(cluster)).identity();
-    }
-
     private synchronized Map<String, ClusterRecord> records() {
         if (System.nanoTime() - readAt > VALID_NANOS) {
             Map<String, ClusterRecord> found = new LinkedHashMap<>();
             for (String name : clusters()) {
-                RecordCopies.withLeftOut(identity(name)).ifPresent(record -> found.put(name, record));
+                RecordCopies.withLeftOut(new ClusterDirectory(stateDirectory.cluster(name)))
+                        .ifPresent(record -> found.put(name, record));
             }
             records = found;
             readAt = System.nanoTime();

@@ -1,15 +1,11 @@
 package dev.quorate.cluster.records;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.AtomicFile;
-import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.JournalFile;
+import dev.quorate.cluster.state.StateFile;
+import dev.quorate.cluster.state.Stored;
 import dev.quorate.session.health.SizeLog;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -46,35 +42,20 @@ public record RevisionRecord(Path file, Instant time, long revision, boolean exa
 
     /** Records that the cluster has new data now. */
     public static void write(ClusterDirectory clusterDirectory, long revision) {
-        try {
-            AtomicFile.write(clusterDirectory.revision(), revision + "\n");
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot write " + clusterDirectory.revision(), e);
-        }
+        clusterDirectory.state(StateFile.REVISION).write(revision + "\n");
     }
 
     /** Records that the cluster got its data at {@code time}. */
     static void write(ClusterDirectory clusterDirectory, long revision, Instant time) {
-        write(clusterDirectory, revision);
-        try {
-            Files.setLastModifiedTime(clusterDirectory.revision(), FileTime.from(time));
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot write " + clusterDirectory.revision(), e);
-        }
+        clusterDirectory.state(StateFile.REVISION).write(revision + "\n", time);
     }
 
     /** Empty if there is none, or if it is damaged. */
     public static Optional<RevisionRecord> of(ClusterDirectory clusterDirectory) {
-        Path file = clusterDirectory.revision();
-        try {
-            return Optional.of(new RevisionRecord(
-                    file,
-                    Files.getLastModifiedTime(file).toInstant(),
-                    Long.parseLong(Files.readString(file).strip())));
-        } catch (IOException | NumberFormatException e) {
-            Tolerated.unreadable(file, e);
-            return Optional.empty();
-        }
+        JournalFile file = clusterDirectory.state(StateFile.REVISION);
+        return file.read(text -> Optional.of(Long.valueOf(text.strip()))) instanceof Stored.Present<Long> found
+                ? Optional.of(new RevisionRecord(file.path(), found.written(), found.content()))
+                : Optional.empty();
     }
 
     /** Whether most of the history is gone. A smaller loss may be that of a restore, which somebody has decided on. */

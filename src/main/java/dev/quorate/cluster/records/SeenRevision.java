@@ -5,22 +5,18 @@ import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.RecordCopies;
 import dev.quorate.cluster.records.RevisionRecord.Break;
+import dev.quorate.cluster.state.JournalFile;
 import dev.quorate.cluster.state.StateFile;
+import dev.quorate.cluster.state.Stored;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.SizeLog;
-import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +25,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The ID, the highest revision and the highest raft term that this machine has seen of a cluster since it got its present data. They are
@@ -37,16 +32,14 @@ import java.util.stream.Stream;
  */
 public record SeenRevision(ClusterDirectory cluster) {
 
-    private static final String PREFIX = StateFile.SEEN_REVISION.fileName();
-
-    /** Earlier releases wrote only the revision. */
-    private static final Pattern LINE = Pattern.compile("(\\d{1,19})(?: (\\d{1,19})(?: (fell|hidden))?)?");
+    /** The term and the mark are optional. */
+    private static final Pattern LINE = Pattern.compile("(\\d{1,18})(?: (\\d{1,18})(?: (fell|hidden))?)?");
 
     /** @param mark whether a lower revision was seen since */
-    private record Entry(Path file, Instant time, long revision, long term, Break mark) {
+    private record Entry(JournalFile file, Instant time, long revision, long term, Break mark) {
 
         RevisionRecord record(Break found) {
-            return new RevisionRecord(file, time, revision, true, found);
+            return new RevisionRecord(file.path(), time, revision, true, found);
         }
 
         String line(Break found) {
@@ -79,7 +72,7 @@ public record SeenRevision(ClusterDirectory cluster) {
 
     /** Whether the cluster has ever been seen with a leader. */
     public boolean exists() {
-        return files().findAny().isPresent();
+        return !cluster.keys(StateFile.SEEN_REVISION).isEmpty();
     }
 
     /** The revision on record for the cluster with this ID. */
@@ -95,12 +88,7 @@ public record SeenRevision(ClusterDirectory cluster) {
                         && (header.revision() > seen.revision() || header.raftTerm() > seen.term()))
                 .orElse(true);
         if (adds) {
-            try {
-                AtomicFile.write(file(header.clusterId()), header.revision() + " " + header.raftTerm() + "\n");
-            } catch (IOException e) {
-                // The operator's command does not depend on this record.
-                Tolerated.failure("record the revision", e);
-            }
+            file(header.clusterId()).write(header.revision() + " " + header.raftTerm() + "\n");
         }
     }
 
@@ -129,25 +117,21 @@ public record SeenRevision(ClusterDirectory cluster) {
 
     /** Records that the leader had less than {@code earlier}, so that new writes cannot hide the loss. */
     public void markFallen(RevisionRecord earlier) {
-        if (in(earlier.file()).filter(entry -> entry.mark() == Break.NONE).isPresent()) {
+        if (behind(earlier).filter(entry -> entry.mark() == Break.NONE).isPresent()) {
             mark(earlier, Break.FELL, MissingDisks.NONE);
         }
     }
 
     /** Replaces what is on record about a loss since {@code earlier}. */
     public void mark(RevisionRecord earlier, Break found, MissingDisks disks) {
-        Optional<Entry> seen = in(earlier.file()).filter(_ -> earlier.exact());
-        try {
-            if (seen.isPresent()) {
-                disks.write(cluster);
-                AtomicFile.write(earlier.file(), seen.get().line(found));
-                Files.setLastModifiedTime(
-                        earlier.file(), FileTime.from(seen.get().time()));
-            }
-        } catch (IOException e) {
-            // The loss is still reported until the revision has caught up.
-            Tolerated.failure("mark the loss in " + earlier.file(), e);
-        }
+        behind(earlier).ifPresent(seen -> {
+            disks.write(cluster);
+            seen.file().write(seen.line(found), seen.time());
+        });
+    }
+
+    private static Optional<Entry> behind(RevisionRecord record) {
+        return record.exact() ? in(new JournalFile(StateFile.SEEN_REVISION, record.file())) : Optional.empty();
     }
 
     /** Only for a cluster that was built or adopted here; elsewhere, the operator restores it with other tools. */
@@ -165,7 +149,7 @@ public record SeenRevision(ClusterDirectory cluster) {
     }
 
     private Optional<Long> recordedId() {
-        return RecordCopies.in(cluster.identity()).map(ClusterRecord::clusterId);
+        return RecordCopies.in(cluster).map(ClusterRecord::clusterId);
     }
 
     /** A restore with other tools, or an empty start with other settings, changes the ID. Then the last ID on record counts. */
@@ -178,14 +162,10 @@ public record SeenRevision(ClusterDirectory cluster) {
     /** Empty for a context without a cluster file, which may have been pointed at another cluster since. */
     private Optional<Entry> underLastId() {
         return RevisionRecord.of(cluster)
-                .flatMap(data -> files().flatMap(file -> in(file.toPath()).stream())
+                .flatMap(data -> cluster.files(StateFile.SEEN_REVISION).stream()
+                        .flatMap(file -> in(file).stream())
                         .filter(seen -> !seen.time().isBefore(data.time()))
                         .max(Comparator.comparing(Entry::time)));
-    }
-
-    private Stream<File> files() {
-        return Stream.ofNullable(cluster.journal().toFile().listFiles((_, name) -> name.matches(PREFIX + "[0-9a-f]+")))
-                .flatMap(Stream::of);
     }
 
     private Optional<Entry> read(long clusterId) {
@@ -193,27 +173,20 @@ public record SeenRevision(ClusterDirectory cluster) {
         return in(file(clusterId)).filter(seen -> !seen.time().isBefore(since));
     }
 
-    /** Empty if there is no such file, or if it is damaged. */
-    private static Optional<Entry> in(Path file) {
-        try {
-            Matcher line = LINE.matcher(Files.readString(file).strip());
-            return line.matches()
-                    ? Optional.of(new Entry(
-                            file,
-                            Files.getLastModifiedTime(file).toInstant(),
-                            Long.parseLong(line.group(1)),
-                            line.group(2) == null ? 0 : Long.parseLong(line.group(2)),
-                            line.group(3) == null
-                                    ? Break.NONE
-                                    : Break.valueOf(line.group(3).toUpperCase(Locale.ROOT))))
-                    : Optional.empty();
-        } catch (IOException | NumberFormatException e) {
-            Tolerated.unreadable(file, e);
+    private static Optional<Entry> in(JournalFile file) {
+        if (!(file.read(text -> Optional.of(LINE.matcher(text.strip())).filter(Matcher::matches))
+                instanceof Stored.Present<Matcher>(Matcher line, Instant written))) {
             return Optional.empty();
         }
+        return Optional.of(new Entry(
+                file,
+                written,
+                Long.parseLong(line.group(1)),
+                line.group(2) == null ? 0 : Long.parseLong(line.group(2)),
+                line.group(3) == null ? Break.NONE : Break.valueOf(line.group(3).toUpperCase(Locale.ROOT))));
     }
 
-    private Path file(long clusterId) {
-        return cluster.path(StateFile.SEEN_REVISION, Long.toHexString(clusterId));
+    private JournalFile file(long clusterId) {
+        return cluster.state(StateFile.SEEN_REVISION, Long.toHexString(clusterId));
     }
 }

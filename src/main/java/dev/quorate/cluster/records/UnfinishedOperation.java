@@ -134,6 +134,11 @@ public record UnfinishedOperation(Kind kind, String title, String member, Progre
         return kind == other.kind && member.equals(other.member);
     }
 
+    /** One word, which is equal for all that are the {@link #isSameAs same}. */
+    public String key() {
+        return kind + "/" + member;
+    }
+
     /** Whether both were begun with the same arguments, so that what one has completed counts for the other. */
     public boolean hasArgumentsOf(UnfinishedOperation other) {
         return commands.toContinue.equals(other.commands.toContinue);

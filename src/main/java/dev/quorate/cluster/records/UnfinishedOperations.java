@@ -2,27 +2,23 @@ package dev.quorate.cluster.records;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.concurrent.Lazy;
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.ClusterLock;
 import dev.quorate.cluster.home.JoinedMembers;
-import dev.quorate.cluster.home.TlsSwitchRecord;
 import dev.quorate.cluster.records.UnfinishedOperation.Commands;
 import dev.quorate.cluster.records.UnfinishedOperation.Kind;
 import dev.quorate.cluster.records.UnfinishedOperation.State;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.pki.PkiStore;
-import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.TlsSwitch;
 import dev.quorate.model.spec.file.ClusterDocument;
-import java.nio.file.Files;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,13 +30,13 @@ public final class UnfinishedOperations {
 
     private final ClusterDirectory cluster;
     private final List<UnfinishedOperation> journal;
-    private final Lazy<Optional<ClusterSpec>> file;
+    private final Lazy<AppliedSettings> applied;
     private final Lazy<Optional<ClusterLock.Holder>> lock;
 
     private UnfinishedOperations(ClusterDirectory cluster) {
         this.cluster = cluster;
         this.journal = new OperationJournal(cluster).read();
-        this.file = new Lazy<>(() -> readFile(cluster));
+        this.applied = new Lazy<>(() -> AppliedSettings.read(cluster));
         this.lock = new Lazy<>(() -> ClusterLock.holder(cluster));
     }
 
@@ -112,25 +108,22 @@ public final class UnfinishedOperations {
     }
 
     private boolean isInClusterFile(String member) {
-        return file.get().map(spec -> spec.member(member).isPresent()).orElse(true);
-    }
-
-    private static Optional<ClusterSpec> readFile(ClusterDirectory cluster) {
-        try {
-            return AppliedSettings.read(cluster).inForce().map(ClusterDocument::spec);
-        } catch (OperatorException e) {
-            Tolerated.failure("read the members in " + cluster.file(), e);
-            return Optional.empty();
-        }
+        return applied.get()
+                .inForce()
+                .map(file -> file.spec().member(member).isPresent())
+                .orElse(true);
     }
 
     /** How a recovery continues depends on the hosts, and its command may name a file of this machine, so {@code recover} gives it. */
     private Optional<UnfinishedOperation> recovery() {
-        if (!Files.exists(cluster.recovery())) {
+        if (!cluster.has(StateFile.RECOVERY)) {
             return Optional.empty();
         }
-        return Optional.of(UnfinishedOperation.of(Kind.RECOVERY, "recover", cluster.name())
-                .abandonedBy("recover abort " + cluster.name()));
+        return Optional.of(recovery(cluster.name()));
+    }
+
+    public static UnfinishedOperation recovery(String cluster) {
+        return UnfinishedOperation.of(Kind.RECOVERY, "recover", cluster).abandonedBy("recover abort " + cluster);
     }
 
     /** The step that a CA rotation has reached on this machine; empty if there is none. */
@@ -145,7 +138,7 @@ public final class UnfinishedOperations {
     private Optional<UnfinishedOperation> rotation() {
         Optional<String> phase = rotationStep(cluster)
                 .map("it has reached step %d of 3"::formatted)
-                .or(() -> OperationJournal.lines(cluster.rotation())
+                .or(() -> cluster.state(StateFile.ROTATION).lines().stream()
                         .filter(step -> step.matches("[123]"))
                         .findFirst()
                         .map(
@@ -166,18 +159,17 @@ public final class UnfinishedOperations {
         Optional<UnfinishedOperation> begun = inJournal(Kind.TLS_SWITCH);
         String up = "cluster up " + cluster.name();
         var undo = new Commands(up, up, "undo the change of configuration.tls in the cluster file");
-        if (!Files.exists(cluster.tlsSwitch())) {
+        if (!cluster.has(StateFile.TLS_SWITCH)) {
             return begun.map(operation -> operation.with(undo).inPhase(TlsSwitch.Phase.PLAIN.text(), false));
         }
         UnfinishedOperation operation = begun.orElseGet(() -> tlsSwitch(cluster.name()));
-        try {
-            return TlsSwitchRecord.of(cluster)
-                    .map(change -> operation
-                            .with(change.canReturnTo(change.from()) ? undo : partly(change, up))
-                            .inPhase(change.phase().text(), true));
-        } catch (OperatorException e) {
-            return Optional.of(operation.abandonedBy("").inPhase(e.failure().what(), true));
-        }
+        return Optional.of(applied.get()
+                .tlsSwitch()
+                .map(change -> operation
+                        .with(change.canReturnTo(change.from()) ? undo : partly(change, up))
+                        .inPhase(change.phase().text(), true))
+                .orElseGet(() ->
+                        operation.abandonedBy("").inPhase(cluster.state(StateFile.TLS_SWITCH) + " is damaged", true)));
     }
 
     private static Commands partly(TlsSwitch change, String up) {
@@ -194,39 +186,36 @@ public final class UnfinishedOperations {
                 : operation;
     }
 
-    /** A change of version cannot be abandoned when no member has the former one, as after the replacement of the last. */
+    /**
+     * A change of version cannot be abandoned when no member has the former one, as after the replacement of the last. It has a phase
+     * while further versions are to follow.
+     */
     private UnfinishedOperation withRemainingWays(UnfinishedOperation operation) {
-        if (operation.kind() != Kind.VERSION || file.get().isEmpty()) {
+        if (operation.kind() != Kind.VERSION || !operation.progress().phase().isEmpty()) {
             return operation;
         }
-        // The title has the last version, which may be several steps away.
-        Optional<EtcdVersion> last =
-                EtcdVersion.parse(operation.title().substring(operation.title().lastIndexOf(' ') + 1));
-        AppliedSettings applied = AppliedSettings.read(cluster);
-        Set<Optional<EtcdVersion>> running = JoinedMembers.of(cluster).names().stream()
-                .map(member -> applied.of(member).map(own -> own.spec().etcd().version()))
-                .collect(Collectors.toSet());
-        return !applied.switched().isEmpty() && running.equals(Set.of(last)) ? operation.abandonedBy("") : operation;
+        AppliedSettings settings = applied.get();
+        Function<ClusterDocument, EtcdVersion> version =
+                file -> file.spec().etcd().version();
+        boolean allChanged = !settings.switched().isEmpty()
+                && JoinedMembers.of(cluster).names().stream()
+                        .allMatch(member -> settings.of(member)
+                                .map(version)
+                                .equals(settings.inForce().map(version)));
+        return allChanged ? operation.abandonedBy("") : operation;
     }
 
     /** A console that was killed could not record that. */
     private UnfinishedOperation withPresentState(UnfinishedOperation operation) {
-        boolean runs = lock.get()
-                .filter(holder -> isRunBy(operation, holder.command()))
-                .isPresent();
+        boolean runs =
+                (operation.kind() == Kind.RECOVERY || operation.progress().state() == State.RUNNING)
+                        && lock.get()
+                                .filter(holder -> holder.subjects().contains(operation.key()))
+                                .isPresent();
         if (runs || operation.progress().state() == State.RUNNING) {
             return operation.in(
                     runs ? State.RUNNING : State.STOPPED, operation.progress().by());
         }
         return operation;
-    }
-
-    /** The lock of an upgrade has the version of its present step, and the title that of its last. */
-    private static boolean isRunBy(UnfinishedOperation operation, String command) {
-        if (operation.kind() == Kind.RECOVERY) {
-            return command.startsWith(operation.title());
-        }
-        String words = operation.kind() == Kind.VERSION ? command.replaceFirst(" [0-9].*", "") : command;
-        return operation.progress().state() == State.RUNNING && (operation.title() + " ").startsWith(words + " ");
     }
 }

@@ -57,7 +57,7 @@ public record HostRecords(List<HostRecord> hosts) {
         return SharedRecordText.parse(text)
                 .flatMap(record ->
                         record.files().fromHost(cluster, record.name()).map(record::with))
-                .map(EarlierRecord::withoutDraft);
+                .map(SharedRecord::converted);
     }
 
     public List<SharedRecord> records() {

@@ -1,26 +1,22 @@
 package dev.quorate.cluster.shared;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.AtomicFile;
 import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.records.EssentialFiles;
 import dev.quorate.cluster.records.ForeignRenewal;
 import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.cluster.state.JournalFile;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.PortableFile;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -35,7 +31,15 @@ public record LocalCopy(KnownCluster cluster) {
 
     /** The version of the record that {@code directory} was last equal to; empty if there is none, or if it is damaged. */
     public static Optional<SharedRecord> baseOf(ClusterDirectory directory) {
-        return read(directory.sharedBase()).flatMap(SharedRecordText::parse).map(EarlierRecord::withoutDraft);
+        return record(directory.state(StateFile.SHARED_BASE));
+    }
+
+    private static Optional<SharedRecord> record(JournalFile file) {
+        return file.read(SharedRecordText::parse).value().map(SharedRecord::converted);
+    }
+
+    private JournalFile state(StateFile kind) {
+        return directory().state(kind);
     }
 
     private ClusterDirectory directory() {
@@ -44,35 +48,29 @@ public record LocalCopy(KnownCluster cluster) {
 
     /** The base, which is one of {@code onHosts} if this machine was stopped right after it had written that. */
     public Optional<SharedRecord> base(Collection<SharedRecord> onHosts) {
-        return read(pending())
-                .flatMap(SharedRecordText::parse)
-                .map(EarlierRecord::withoutDraft)
+        return record(state(StateFile.SHARED_PENDING))
                 .filter(sent -> onHosts.stream().anyMatch(copy -> copy.includes(sent)))
                 .or(() -> baseOf(directory()));
     }
 
-    private Path pending() {
-        return directory().path(StateFile.SHARED_PENDING);
-    }
-
     /** Notes that {@code record} is about to be sent to the hosts. */
     public void announce(SharedRecord record) {
-        write(pending(), SharedRecordText.of(record));
+        state(StateFile.SHARED_PENDING).write(SharedRecordText.of(record));
     }
 
     public void setBase(SharedRecord record) {
-        write(directory().sharedBase(), SharedRecordText.of(record));
-        delete(pending());
+        state(StateFile.SHARED_BASE).write(SharedRecordText.of(record));
+        state(StateFile.SHARED_PENDING).delete();
     }
 
     /** For a cluster that was removed, so that the next one with its name begins a record of its own. */
     public void forget() {
-        directory().files(StateFile.Deletion.WITH_HISTORY).forEach(LocalCopy::delete);
+        directory().files(StateFile.Deletion.WITH_HISTORY).forEach(JournalFile::delete);
     }
 
     /** Deletes what {@code cluster down} has deleted on the machine that ran it. */
     public void forgetCluster() {
-        directory().files(StateFile.Deletion.WITH_CLUSTER).forEach(LocalCopy::delete);
+        directory().files(StateFile.Deletion.WITH_CLUSTER).forEach(JournalFile::delete);
         forget();
     }
 
@@ -113,14 +111,23 @@ public record LocalCopy(KnownCluster cluster) {
                 .map(document -> new PortableFile(document.text()));
     }
 
-    /** The files as they are here, still with what must stay on this machine. */
+    /** The files as they are here, still with what must stay on this machine. A damaged one is as in the base, so that it is never shared. */
     public SharedFiles files() {
         Map<String, String> texts = new TreeMap<>();
-        journalFiles().forEach(name -> read(path(name)).ifPresent(text -> texts.put(name, text)));
+        journalFiles().forEach(name -> named(name).text().ifPresent(text -> texts.put(name, text)));
         texts.put(ClusterFile.NAME, fileInForce().text());
         texts.put(StateFile.OPERATIONS.fileName(), OperationJournal.text(new OperationJournal(directory()).read()));
         UnfinishedOperations.rotationStep(directory())
                 .ifPresent(step -> texts.put(StateFile.ROTATION.fileName(), step + "\n"));
+        List<JournalFile> damaged = new EssentialFiles(directory()).unusable();
+        if (!damaged.isEmpty()) {
+            baseOf(directory())
+                    .ifPresent(base -> journalOf(base, savedFile()).forEach((name, text) -> {
+                        if (name.equals(ClusterFile.NAME) || damaged.contains(named(name))) {
+                            texts.put(name, text);
+                        }
+                    }));
+        }
         return new SharedFiles(texts);
     }
 
@@ -139,13 +146,14 @@ public record LocalCopy(KnownCluster cluster) {
         return !files().forHosts(cluster.spec(), record.name()).isSameAs(record.files());
     }
 
-    private Path path(String name) {
-        return directory().journal().resolve(name);
+    private JournalFile named(String name) {
+        StateFile kind = StateFile.named(name).orElseThrow();
+        return directory().state(kind, name.substring(kind.fileName().length()));
     }
 
     private List<String> journalFiles() {
         return Stream.of(StateFile.values())
-                .flatMap(kind -> kind.namesIn(directory().journal()).stream())
+                .flatMap(kind -> directory().keys(kind).stream().map(kind.fileName()::concat))
                 .filter(name -> SharedFiles.isShared(name, cluster.spec()))
                 .toList();
     }
@@ -171,7 +179,7 @@ public record LocalCopy(KnownCluster cluster) {
     void updateAfterAdoption(SharedRecord record) {
         boolean exists = !cluster.isNew();
         Predicate<StateFile> kept = kind -> exists
-                && kind.trait() == StateFile.Trait.DESCRIBES_FILE
+                && kind.is(StateFile.Trait.DESCRIBES_FILE)
                 && !(kind == StateFile.JOINED && record.files().hasUnfinishedOperation());
         updateJournal(
                 record, savedFile(), name -> StateFile.named(name).filter(kept).isPresent());
@@ -180,7 +188,7 @@ public record LocalCopy(KnownCluster cluster) {
     private void updateJournal(SharedRecord record, PortableFile file, Predicate<String> kept) {
         if (SharedFiles.areOnlyOfRecoveries(cluster.spec())
                 && !record.files().hasRecovery()
-                && !Files.exists(directory().recovery())) {
+                && !directory().has(StateFile.RECOVERY)) {
             setBase(record); // the chart may have been scaled since
             return;
         }
@@ -195,11 +203,11 @@ public record LocalCopy(KnownCluster cluster) {
         }
         journalFiles().stream()
                 .filter(kept.or(texts::containsKey).negate())
-                .map(this::path)
-                .forEach(LocalCopy::delete);
+                .map(this::named)
+                .forEach(JournalFile::delete);
         texts.keySet().removeIf(kept);
-        texts.forEach((name, text) -> write(path(name), text));
-        delete(directory().unfinished());
+        texts.forEach((name, text) -> named(name).write(text));
+
         Optional.ofNullable(texts.get(StateFile.APPLIED.fileName()))
                 .ifPresent(applied ->
                         new AppliedJournal(directory()).setTarget(inForce.filter(text -> !text.equals(applied))));
@@ -207,10 +215,11 @@ public record LocalCopy(KnownCluster cluster) {
     }
 
     private void dropCheckOfOtherTimers(SharedRecord record) {
-        String own = SharedBackups.services(read(directory().backupServices()).orElse(""));
+        String own =
+                SharedBackups.services(state(StateFile.BACKUP_SERVICES).text().orElse(""));
         if (!SharedFiles.areOnlyOfRecoveries(cluster.spec())
                 && !own.equals(record.files().text(StateFile.BACKUP_SERVICES).orElse(""))) {
-            delete(directory().schedule());
+            state(StateFile.SCHEDULE).delete();
         }
     }
 
@@ -222,13 +231,15 @@ public record LocalCopy(KnownCluster cluster) {
                         : text);
         Map<String, String> texts = new TreeMap<>(theirs.texts());
         if (!SharedFiles.areOnlyOfRecoveries(cluster.spec())) {
-            read(directory().backups())
+            state(StateFile.BACKUPS)
+                    .text()
                     .ifPresent(own -> texts.merge(
                             StateFile.BACKUPS.fileName(),
                             localDestinations(own),
                             (shared, local) ->
                                     SharedFiles.lines((shared + local).lines().distinct())));
-            read(directory().backupServices())
+            state(StateFile.BACKUP_SERVICES)
+                    .text()
                     .ifPresent(own -> texts.put(
                             StateFile.BACKUP_SERVICES.fileName(),
                             SharedBackups.withLocalServices(
@@ -247,44 +258,16 @@ public record LocalCopy(KnownCluster cluster) {
 
     /** For a CA rotation on this machine: drops what the hosts have said about it, and notes the CAs that it has replaced. */
     public void noteOwnRotation() {
-        delete(directory().rotation());
-        Path file = directory().path(StateFile.RETIRED_AUTHORITIES);
-        String earlier = read(file).orElse("");
+        state(StateFile.ROTATION).delete();
+        JournalFile file = state(StateFile.RETIRED_AUTHORITIES);
+        String earlier = file.text().orElse("");
         String retired = retiredAuthorities().addedTo(earlier);
         if (!retired.equals(earlier)) {
-            write(file, retired);
+            file.write(retired);
         }
     }
 
     RetiredAuthorities retiredAuthorities() {
         return new RetiredAuthorities(directory());
-    }
-
-    private static Optional<String> read(Path file) {
-        try {
-            return Files.isRegularFile(file)
-                    ? Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
-                    : Optional.empty();
-        } catch (NoSuchFileException _) {
-            return Optional.empty(); // a step has just deleted it
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot read " + file, e);
-        }
-    }
-
-    private static void write(Path file, String text) {
-        try {
-            AtomicFile.write(file, text);
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot write " + file, e);
-        }
-    }
-
-    private static void delete(Path file) {
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot delete " + file, e);
-        }
     }
 }

@@ -88,7 +88,7 @@ public record SharedFiles(Map<String, String> texts) {
     public boolean hasUnfinishedOperation() {
         return Stream.of(StateFile.values())
                 .anyMatch(kind ->
-                        kind.trait() == StateFile.Trait.UNFINISHED && text(kind).isPresent());
+                        kind.is(StateFile.Trait.UNFINISHED) && text(kind).isPresent());
     }
 
     boolean isAdopted() {

@@ -1,6 +1,8 @@
 package dev.quorate.cluster.shared;
 
 import dev.quorate.base.files.Sha256;
+import dev.quorate.cluster.migration.EarlierChanges;
+import dev.quorate.cluster.migration.EarlierRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
@@ -49,6 +51,21 @@ public record SharedRecord(
         String id = randomId();
         return new SharedRecord(
                 id, List.of(), Optional.of(id), Optional.of(id), name, List.of(), ReplacedSettings.NONE, files);
+    }
+
+    /** This record in today's form. */
+    SharedRecord converted() {
+        if (filesSince.isPresent()) {
+            return this;
+        }
+        List<EarlierChanges.Entry> history = changes.stream()
+                .map(change -> new EarlierChanges.Entry(
+                        change.command(), change.outcome() == RecordedChange.Outcome.DONE, change.details()))
+                .toList();
+        return new EarlierRecord(files.texts(), history)
+                .appliedFile()
+                .map(text -> with(files.map((name, own) -> SharedFiles.isClusterFile(name) ? text : own)))
+                .orElse(this);
     }
 
     private static String randomId() {

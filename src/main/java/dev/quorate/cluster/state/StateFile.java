@@ -3,18 +3,25 @@ package dev.quorate.cluster.state;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The kinds of file in a cluster's journal. Each comment names the class that reads the file. The names are stored, here and on the hosts. */
 public enum StateFile {
     /** The names of the members that have joined the cluster: {@code JoinedMembers}. */
-    JOINED("joined", Format.MEMBER_NAMES, Sharing.ALWAYS, Deletion.WITH_CLUSTER, Trait.DESCRIBES_FILE),
+    JOINED("joined", Format.MEMBER_NAMES, Sharing.ALWAYS, Deletion.WITH_CLUSTER, Trait.DESCRIBES_FILE, Trait.ESSENTIAL),
     /** The cluster file that the hosts matched last. */
-    APPLIED("applied.yaml", Format.CLUSTER_FILE, Sharing.WITH_FILE, Deletion.WITH_CLUSTER, Trait.DESCRIBES_FILE),
+    APPLIED(
+            "applied.yaml",
+            Format.CLUSTER_FILE,
+            Sharing.WITH_FILE,
+            Deletion.WITH_CLUSTER,
+            Trait.DESCRIBES_FILE,
+            Trait.ESSENTIAL),
     /** For each member that has been switched since then, the cluster file that it has got. */
-    MOVES("moves/*", Format.CLUSTER_FILE, Sharing.WITH_FILE, Deletion.WITH_CLUSTER),
+    MOVES("moves/*", Format.CLUSTER_FILE, Sharing.WITH_FILE, Deletion.WITH_CLUSTER, Trait.ESSENTIAL),
     /** The cluster file that a change has begun to apply: {@code AppliedJournal}. The hosts get it as their cluster file. */
-    TARGET("target.yaml", Deletion.WITH_CLUSTER),
+    TARGET("target.yaml", Format.CLUSTER_FILE, Sharing.NEVER, Deletion.WITH_CLUSTER, Trait.ESSENTIAL),
     /** Marks a cluster that Quorate did not build. Its hosts keep their files when it is removed, so the mark stays. */
     ADOPTED("adopted", Format.CLUSTER_NAME, Sharing.WITH_FILE, Deletion.NEVER, Trait.DESCRIBES_FILE),
     /** Marks an adopted cluster whose file has been compared with all hosts. */
@@ -24,13 +31,19 @@ public enum StateFile {
     /** The client URLs that were added while an earlier one still works: {@code AddressChange}. */
     ADDED_ENDPOINTS("added-endpoints", Format.TEXT, Sharing.WITH_FILE, Deletion.WITH_CLUSTER),
     /** The unfinished operations: {@code OperationJournal}. */
-    OPERATIONS("operations", Format.OPERATIONS, Sharing.WITH_FILE, Deletion.WITH_CLUSTER, Trait.UNFINISHED),
+    OPERATIONS(
+            "operations",
+            Format.OPERATIONS,
+            Sharing.WITH_FILE,
+            Deletion.WITH_CLUSTER,
+            Trait.UNFINISHED,
+            Trait.ESSENTIAL),
     /** An unfinished recovery: {@code RecoveryRecord}. */
     RECOVERY("recovery", Format.TEXT, Sharing.ALWAYS, Deletion.WITH_CLUSTER, Trait.UNFINISHED),
     /** For the survivor of a recovery, the members that are joining it: {@code RejoinMembers}. */
     REJOINING("rejoining-*", Format.TEXT, Sharing.ALWAYS, Deletion.WITH_CLUSTER),
     /** An unfinished switch to TLS: {@code TlsSwitchRecord}. */
-    TLS_SWITCH("tls-switch", Format.TEXT, Sharing.WITH_FILE, Deletion.WITH_CLUSTER, Trait.UNFINISHED),
+    TLS_SWITCH("tls-switch", Format.TEXT, Sharing.WITH_FILE, Deletion.WITH_CLUSTER, Trait.UNFINISHED, Trait.ESSENTIAL),
     /** The step that a CA rotation has reached on another machine: {@code UnfinishedOperations}. */
     ROTATION("rotation", Format.TEXT, Sharing.WITH_FILE, Deletion.WITH_HISTORY, Trait.UNFINISHED),
     /** The CAs that rotations have replaced: {@code RetiredAuthorities}. */
@@ -43,30 +56,30 @@ public enum StateFile {
     SHARED_BASE("shared", Deletion.WITH_HISTORY),
     /** The version that is being sent to the hosts: {@code SharedRecordText}. */
     SHARED_PENDING("shared-pending", Deletion.WITH_HISTORY),
-    /** Where format 7 has a part of {@link #OPERATIONS}: {@code OperationJournal}. */
+    /** Where format 7 has a part of {@link #OPERATIONS}: {@code Migration}. */
     EARLIER_OPERATIONS("unfinished", Deletion.WITH_CLUSTER),
     /** The paths that this machine has used for a recovery: {@code OwnRecovery}. */
     OWN_RECOVERY("own-recovery", Deletion.WITH_CLUSTER),
     /** Marks the unfinished renewal as that of another machine: {@code ForeignRenewal}. */
     FOREIGN_RENEWAL("foreign-renewal", Deletion.WITH_CLUSTER),
     /** What earlier runs of an unfinished operation have done: {@code StepJournal}. */
-    STEPS("steps", Deletion.WITH_CLUSTER),
+    STEPS("steps", Deletion.WITH_CLUSTER, Trait.REMINDER),
     /** The cluster's ID, its members, and those that recoveries have excluded: {@code RecordText}. The hosts have their own copies. */
     IDENTITY("identity", Deletion.WITH_CLUSTER),
     /** The last check of the snapshot schedule: {@code SeenSchedule}. */
-    SCHEDULE("schedule", Deletion.WITH_CLUSTER),
+    SCHEDULE("schedule", Deletion.WITH_CLUSTER, Trait.REMINDER),
     /** The last diagnosis: {@code SeenDiagnosis}. */
-    DIAGNOSIS("diagnosis", Deletion.WITH_CLUSTER),
+    DIAGNOSIS("diagnosis", Deletion.WITH_CLUSTER, Trait.REMINDER),
     /** The data disks that were found unmounted: {@code MissingDisks}. */
-    MISSING_DISKS("missing-disks", Deletion.WITH_CLUSTER),
+    MISSING_DISKS("missing-disks", Deletion.WITH_CLUSTER, Trait.REMINDER),
     /** When the cluster got its present data: {@code RevisionRecord}. */
     REVISION("revision", Deletion.NEVER),
     /** For each cluster ID, the highest revision that was seen: {@code SeenRevision}. */
-    SEEN_REVISION("seen-*", Deletion.NEVER),
+    SEEN_REVISION("seen-*", Deletion.NEVER, Trait.REMINDER),
     /** A checksum of the last write that was seen: {@code LastWrite}. */
-    LAST_WRITE("last-write", Deletion.NEVER),
+    LAST_WRITE("last-write", Deletion.NEVER, Trait.REMINDER),
     /** The last snapshot that was saved outside the cluster's directory: {@code SavedElsewhere}. */
-    SAVED_ELSEWHERE("saved-elsewhere", Deletion.NEVER);
+    SAVED_ELSEWHERE("saved-elsewhere", Deletion.NEVER, Trait.REMINDER);
 
     /** Selects the parser that a file must pass on its way to the hosts, and on its way back. */
     public enum Format {
@@ -97,8 +110,12 @@ public enum StateFile {
         NEVER
     }
 
+    /** A damaged file without a trait counts as missing: the hosts or the operator supply it again. */
     public enum Trait {
-        NONE,
+        /** Changes are refused while it is damaged, because they could undo or repeat an earlier one: {@code EssentialFiles}. */
+        ESSENTIAL,
+        /** Only messages depend on it, so nothing fails if it cannot be written. */
+        REMINDER,
         /** The file exists only while an operation is unfinished. */
         UNFINISHED,
         /** The file says how the cluster file relates to the hosts, so an adoption that derives the cluster file writes it too, and keeps it. */
@@ -112,22 +129,18 @@ public enum StateFile {
     private final Format format;
     private final Sharing sharing;
     private final Deletion deletion;
-    private final Trait trait;
+    private final Set<Trait> traits;
 
-    StateFile(String fileName, Deletion deletion) {
-        this(fileName, Format.TEXT, Sharing.NEVER, deletion);
+    StateFile(String fileName, Deletion deletion, Trait... traits) {
+        this(fileName, Format.TEXT, Sharing.NEVER, deletion, traits);
     }
 
-    StateFile(String fileName, Format format, Sharing sharing, Deletion deletion) {
-        this(fileName, format, sharing, deletion, Trait.NONE);
-    }
-
-    StateFile(String fileName, Format format, Sharing sharing, Deletion deletion, Trait trait) {
+    StateFile(String fileName, Format format, Sharing sharing, Deletion deletion, Trait... traits) {
         this.fileName = fileName;
         this.format = format;
         this.sharing = sharing;
         this.deletion = deletion;
-        this.trait = trait;
+        this.traits = Set.of(traits);
     }
 
     /** The kind of the file that is called {@code name} in the journal. */
@@ -168,7 +181,7 @@ public enum StateFile {
         return deletion;
     }
 
-    public Trait trait() {
-        return trait;
+    public boolean is(Trait trait) {
+        return traits.contains(trait);
     }
 }

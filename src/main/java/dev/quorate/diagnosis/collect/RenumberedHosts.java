@@ -69,7 +69,7 @@ public record RenumberedHosts(ClusterHosts hosts, Clock working) {
     /** The recorded IDs may be missing or out of date. The data then shows its member by the name and the former peer URL. */
     static boolean isOf(KnownCluster cluster, String member, StoredIdentity data) {
         String peerUrl = formerPeerUrl(cluster, member);
-        return RecordCopies.in(cluster.clusterDirectory().identity())
+        return RecordCopies.in(cluster.clusterDirectory())
                         .filter(record -> record.clusterId() == data.clusterId()
                                 && member.equals(record.members().get(data.memberId())))
                         .isPresent()

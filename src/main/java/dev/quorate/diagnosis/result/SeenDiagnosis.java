@@ -1,14 +1,10 @@
 package dev.quorate.diagnosis.result;
 
-import dev.quorate.base.files.AtomicFile;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.ClusterState;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,10 +27,6 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
 
     public static SeenDiagnosis found(ClusterState state, ClusterCondition condition, Severity severity, Instant now) {
         return new SeenDiagnosis(now, condition, severity, members(state, condition));
-    }
-
-    private static Path file(ClusterDirectory clusterDirectory) {
-        return clusterDirectory.path(StateFile.DIAGNOSIS);
     }
 
     /** Records that the members' data differs, in addition to the findings that still hold. */
@@ -61,35 +53,23 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
 
     /** Makes {@code findings} the only ones on record. */
     public static void replace(ClusterDirectory clusterDirectory, List<SeenDiagnosis> findings) {
-        try {
-            if (findings.isEmpty()) {
-                Files.deleteIfExists(file(clusterDirectory));
-            } else {
-                AtomicFile.write(
-                        file(clusterDirectory),
-                        findings.stream().map(SeenDiagnosis::line).collect(Collectors.joining()));
-            }
-        } catch (IOException _) {
-            return; // the operator's command does not depend on the record
-        }
+        clusterDirectory
+                .state(StateFile.DIAGNOSIS)
+                .setLines(findings.stream().map(SeenDiagnosis::line).toList());
     }
 
     private String line() {
-        return "%s %s %s %s\n".formatted(checked, condition, severity, members);
+        return "%s %s %s %s".formatted(checked, condition, severity, members);
     }
 
     /** The findings that still hold. Lines that cannot be read are skipped. */
     public static List<SeenDiagnosis> of(ClusterDirectory clusterDirectory, ClusterState state, Instant now) {
-        try {
-            return Files.readAllLines(file(clusterDirectory)).stream()
-                    .flatMap(line -> parse(line).stream())
-                    .filter(seen -> seen.holds(state, now) && !seen.isContradicted(clusterDirectory, state))
-                    .filter(seen -> RevisionRecord.of(clusterDirectory).stream()
-                            .noneMatch(data -> data.time().isAfter(seen.checked)))
-                    .toList();
-        } catch (IOException _) {
-            return List.of();
-        }
+        return clusterDirectory.state(StateFile.DIAGNOSIS).lines().stream()
+                .flatMap(line -> parse(line).stream())
+                .filter(seen -> seen.holds(state, now) && !seen.isContradicted(clusterDirectory, state))
+                .filter(seen -> RevisionRecord.of(clusterDirectory).stream()
+                        .noneMatch(data -> data.time().isAfter(seen.checked)))
+                .toList();
     }
 
     private boolean holds(ClusterState state, Instant now) {

@@ -12,6 +12,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperation.Kind;
 import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.testing.Golden;
@@ -86,7 +87,7 @@ class OperationRulesTest {
                         home.resolve("prod.yaml"), "name: prod\nmembers: [{name: etcd1, address: 10.0.0.1}]\n"),
                 new ClusterDirectory(home.resolve("prod")));
         JoinedMembers.keep(cluster.clusterDirectory(), cluster.spec());
-        ClusterFile.write(cluster.clusterDirectory().tlsSwitch(), "a phase is on record", true);
+        ClusterFile.write(cluster.clusterDirectory().state(StateFile.TLS_SWITCH).path(), "a phase is on record", true);
     }
 
     @Test

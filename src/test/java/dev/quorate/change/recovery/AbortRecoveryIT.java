@@ -16,6 +16,7 @@ import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepOutcome;
@@ -170,7 +171,7 @@ class AbortRecoveryIT {
         RecoveryRecord record = interruptedAfter(StopMember.TITLE);
         record.staged(cluster.layout("etcd1").node()).replace();
         ClusterDirectory directory = cluster.known().clusterDirectory();
-        Files.delete(OwnRecovery.file(directory));
+        Files.delete(directory.state(StateFile.OWN_RECOVERY).path());
         Path copy = Files.copy(home.resolve("backup.db"), home.resolve("copy.db"));
 
         String said = program().runScript("recover").output();
@@ -183,7 +184,7 @@ class AbortRecoveryIT {
 
         // The first operator still has the record, and must not bring the old data back.
         cluster.close();
-        Files.writeString(directory.recovery(), record.text());
+        Files.writeString(directory.state(StateFile.RECOVERY).path(), record.text());
         assertThat(program().scriptSucceeds("recover abort --yes").errorText())
                 .contains("the new cluster keeps the new data");
     }

@@ -3,6 +3,7 @@ package dev.quorate.change.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.HostedCluster;
 import dev.quorate.testing.hosts.KilledConsole;
@@ -77,7 +78,9 @@ abstract class KilledRecoveries {
     }
 
     private void requireAdvice(String line) {
-        if (Files.exists(new ClusterDirectory(cluster.directory()).recovery())) {
+        if (Files.exists(new ClusterDirectory(cluster.directory())
+                .state(StateFile.RECOVERY)
+                .path())) {
             assertThat(cluster.console().run("recover").output().lines()).containsAnyOf("do: " + line, "or: " + line);
             advised++;
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.testing.FakeHost;
@@ -153,7 +154,7 @@ class RecoveryRecordTest {
     }
 
     private void keep(String text) throws IOException {
-        Path file = RecoveryRecord.file(new ClusterDirectory(directory));
+        Path file = new ClusterDirectory(directory).state(StateFile.RECOVERY).path();
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
     }

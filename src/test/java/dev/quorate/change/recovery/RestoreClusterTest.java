@@ -9,6 +9,7 @@ import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
@@ -74,7 +75,7 @@ class RestoreClusterTest {
 
         String subject = (ofEarlierRelease ? "recover restore file:///backup/a.db 7" : restore.subject()) + " "
                 + restore.recovery().commonTo(cluster.spec());
-        Path record = RecoveryRecord.file(cluster.clusterDirectory());
+        Path record = cluster.clusterDirectory().state(StateFile.RECOVERY).path();
         Files.createDirectories(record.resolveSibling(""));
         Files.writeString(
                 record,

@@ -6,6 +6,7 @@ import dev.quorate.backup.salvage.BaseSnapshots;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.cluster.data.KnownMembership;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogEnd;
 import dev.quorate.format.datadir.LogPosition;
@@ -84,7 +85,7 @@ class SurvivorsTest {
                 .contains("cluster up prod")
                 .doesNotContain("abort");
 
-        Path record = RecoveryRecord.file(prod().clusterDirectory());
+        Path record = prod().clusterDirectory().state(StateFile.RECOVERY).path();
         Files.createDirectories(record.getParent());
         Files.createFile(record);
 

@@ -6,6 +6,7 @@ import dev.quorate.Program;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.TlsSwitchRecord;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.spec.TlsSwitch;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.Waits;
@@ -70,7 +71,8 @@ class FailedChangeIT {
                 })
                 .commandFails(UP + " --debug");
         assertThat(paused.errorText()).contains("Paused:").doesNotContain("Error:");
-        assertThat(TlsSwitchRecord.of(cluster.known().clusterDirectory())
+        assertThat(TlsSwitchRecord.read(cluster.known().clusterDirectory())
+                        .value()
                         .orElseThrow()
                         .phase())
                 .isEqualTo(TlsSwitch.Phase.PEERS);
@@ -88,7 +90,7 @@ class FailedChangeIT {
         String elsewhere = "http://%s:2479".formatted(address);
         describe(PLAIN, "listen-client-urls: '%s'".formatted(elsewhere));
         ClusterDirectory directory = cluster.known().clusterDirectory();
-        Files.copy(directory.file(), directory.applied(), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(directory.file(), directory.state(StateFile.APPLIED).path(), StandardCopyOption.REPLACE_EXISTING);
         node.services().stop(node.service());
         Path file = node.configuration().file();
         Files.writeString(file, Files.readString(file).replaceAll("(?m)^(listen-client-urls:).*", "$1 " + elsewhere));

@@ -196,7 +196,7 @@ class AppliedRecorderTest {
 
     @Test
     void aMemberThatCannotBeRecordedDoesNotStopThePlan() throws IOException {
-        Files.writeString(directory.path(StateFile.MOVES), "not a directory");
+        Files.writeString(directory.state(StateFile.MOVES).path(), "not a directory");
 
         begun().stepFinished(new Restart("etcd1").done());
 

@@ -7,6 +7,7 @@ import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.journal.StepJournal;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -32,7 +33,8 @@ class ChangedMembersTest {
 
     @BeforeEach
     void beginTheFirstRun() throws IOException {
-        Files.createDirectories(new ClusterDirectory(directory).steps().getParent());
+        Files.createDirectories(
+                new ClusterDirectory(directory).state(StateFile.STEPS).path().getParent());
         begin("cluster up");
     }
 

@@ -29,7 +29,9 @@ import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
 import dev.quorate.cluster.hosts.OtherEtcd;
 import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
+import dev.quorate.kernel.command.CommandRestart;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
@@ -43,6 +45,7 @@ import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.ClusterText;
 import dev.quorate.testing.Auditors;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.FakeInvocation;
@@ -80,7 +83,7 @@ class OperationRunnerTest {
     private KnownCluster cluster;
 
     /** Writes a file on each host. */
-    private final class RaiseFlag implements ClusterOperation {
+    private class RaiseFlag implements ClusterOperation {
 
         private final boolean needsAll;
         private boolean asksOnItsWay;
@@ -450,8 +453,12 @@ class OperationRunnerTest {
         journal().put(SHRINK);
         var abort = new ChangeAbort(runner(), line(), cluster);
 
-        assertThatThrownBy(() ->
-                        ClusterLock.during(cluster.clusterDirectory(), "cluster shrink", Clock.systemUTC(), abort::run))
+        assertThatThrownBy(() -> ClusterLock.during(
+                        cluster.clusterDirectory(),
+                        "any words",
+                        List.of(SHRINK.key()),
+                        Clock.systemUTC(),
+                        _ -> abort.run()))
                 .hasMessage("'cluster shrink etcd3' is running now, and 'cluster abort' cannot stop it");
         assertThat(journal().read()).containsExactly(SHRINK);
 
@@ -498,7 +505,8 @@ class OperationRunnerTest {
 
     @Test
     void warnsAndGoesOnIfTheJournalCannotBeWritten() throws Exception {
-        Path directory = cluster.clusterDirectory().operations().getParent();
+        Path directory =
+                cluster.clusterDirectory().state(StateFile.OPERATIONS).path().getParent();
         Files.createDirectories(directory.getParent());
         Files.writeString(directory, "not a directory");
         List<String> warnings = new ArrayList<>();
@@ -566,6 +574,42 @@ class OperationRunnerTest {
         runner().run(invocation, cluster, new FenceCluster());
 
         assertThat(invocation.notes()).anyMatch(note -> note.contains("alice@laptop"));
+    }
+
+    @Test
+    void beginsAgainIfAnotherConsoleHasAppliedSettingsSinceTheyWereRead() {
+        ClusterDirectory directory = cluster.clusterDirectory();
+        JoinedMembers.keep(directory, cluster.spec());
+        cluster.recordApplied();
+        KnownCluster read = cluster.reread();
+        cluster.with(text -> new ClusterText(text.text() + "etcd: {version: 3.6.16}\n"))
+                .recordApplied();
+
+        assertThatThrownBy(() -> runner().run(line().assumingYes(), read, new RaiseFlag(true)))
+                .isInstanceOf(CommandRestart.class);
+
+        assertThat(flags()).isEmpty();
+    }
+
+    @Test
+    void anUnfinishedUpEndsWhenAnotherCommandHasGivenAllMembersItsFile() throws Exception {
+        JoinedMembers.keep(cluster.clusterDirectory(), cluster.spec());
+        cluster.recordApplied();
+        KnownCluster edited = cluster.reread().with(text -> new ClusterText(text.text() + "etcd: {version: 3.6.16}\n"));
+        edited.keep();
+        journal().put(UnfinishedOperation.of(UnfinishedOperation.Kind.SETTINGS, "cluster up", "prod"));
+        KnownCluster halfway = edited.reread();
+        runner().run(line().assumingYes(), halfway, new RaiseFlag(true));
+        assertThat(journal().read()).hasSize(1);
+
+        runner().run(line().assumingYes(), halfway, new RaiseFlag(true) {
+            @Override
+            public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
+                cluster.recordApplied();
+            }
+        });
+
+        assertThat(journal().read()).isEmpty();
     }
 
     private void lockedByColleague() {

@@ -45,7 +45,9 @@ import dev.quorate.cluster.shared.ClusterAccess;
 import dev.quorate.cluster.shared.CopyComparison;
 import dev.quorate.cluster.shared.CopyUpdate;
 import dev.quorate.cluster.shared.HostRecords;
+import dev.quorate.cluster.shared.LocalCopy;
 import dev.quorate.cluster.shared.RecordedChange;
+import dev.quorate.cluster.state.JournalFile;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.diagnosis.evidence.EndedCluster;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
@@ -270,7 +272,9 @@ class SeveralHomesTest {
                             RecordUse.REMOVAL,
                             _ -> Stream.concat(
                                             ALL.stream().map(SeveralHomesTest.this::record),
-                                            Stream.of(directory.joined()))
+                                            Stream.of(directory
+                                                    .state(StateFile.JOINED)
+                                                    .path()))
                                     .forEach(path ->
                                             assertThat(path.toFile().delete()).isTrue())));
         }
@@ -526,7 +530,7 @@ class SeveralHomesTest {
     void aBackupDestinationMergesWithARecovery() throws Exception {
         bob.apply();
         reachable = List.of("etcd1");
-        Files.writeString(alice.directory.path(StateFile.BACKUPS), "etcd1:/backups\n");
+        Files.writeString(alice.directory.state(StateFile.BACKUPS).path(), "etcd1:/backups\n");
         alice.touch(RecordUse.REPAIR);
         reachable = List.of("etcd2", "etcd3");
         bob.recover();
@@ -539,7 +543,7 @@ class SeveralHomesTest {
         Files.delete(node("etcd1").host().root().resolve("flag"));
         alice.touch(RecordUse.FENCE);
 
-        assertThat(bob.directory.path(StateFile.BACKUPS)).hasContent("etcd1:/backups");
+        assertThat(bob.directory.state(StateFile.BACKUPS).path()).hasContent("etcd1:/backups");
         assertThat(bob.compare().standing()).isEqualTo(CopyComparison.Standing.BEHIND);
         assertThat(record("etcd1"))
                 .hasSameTextualContentAs(record("etcd2"))
@@ -566,7 +570,7 @@ class SeveralHomesTest {
     @Test
     void aColleagueLearnsOfARemovalAndOfTheNextCluster() throws Exception {
         bob.apply();
-        Files.writeString(bob.directory.schedule(), "1 1 ok\n");
+        Files.writeString(bob.directory.state(StateFile.SCHEDULE).path(), "1 1 ok\n");
 
         alice.remove();
         assertThatThrownBy(bob::repair).hasMessageContainingAll("prod was removed", " ran touch");
@@ -576,7 +580,7 @@ class SeveralHomesTest {
         assertThat(EndedCluster.of(bob.compare())).contains(new EndedCluster(true, "prod --update"));
         bob.update();
 
-        assertThat(bob.directory.schedule()).doesNotExist();
+        assertThat(bob.directory.state(StateFile.SCHEDULE).path()).doesNotExist();
         assertThat(bob.apply()).doesNotContain("warning");
     }
 
@@ -611,8 +615,12 @@ class SeveralHomesTest {
         bob.apply();
         alice.run(
                 FlagCommand.line().assumingYes(),
-                new Touch(RecordUse.CHANGE, _ -> ClusterFile.write(alice.directory.joined(), "etcd1\n", true)));
-        String base = Files.readString(bob.directory.sharedBase());
+                new Touch(
+                        RecordUse.CHANGE,
+                        _ -> ClusterFile.write(
+                                alice.directory.state(StateFile.JOINED).path(), "etcd1\n", true)));
+        String base =
+                Files.readString(bob.directory.state(StateFile.SHARED_BASE).path());
         Home job = new Home("job").withCheckout(FILE);
 
         for (Home home : List.of(bob, job)) {
@@ -626,7 +634,7 @@ class SeveralHomesTest {
                     .containsExactly("etcd1");
         }
 
-        assertThat(bob.directory.sharedBase()).hasContent(base);
+        assertThat(bob.directory.state(StateFile.SHARED_BASE).path()).hasContent(base);
         assertThat(JoinedMembers.of(bob.directory).names()).isEqualTo(ALL);
         assertThat(job.directory.directory()).doesNotExist();
         assertThat(root.resolve("tmp")).isEmptyDirectory();
@@ -680,6 +688,19 @@ class SeveralHomesTest {
 
         assertThat(applied("etcd3")).content().contains("70000");
         assertThat(record("etcd2")).hasSameTextualContentAs(record("etcd1"));
+    }
+
+    @Test
+    void aDamagedFileIsNotSharedAndComesBackFromTheHosts() throws Exception {
+        JournalFile joined = alice.directory.state(StateFile.JOINED);
+        String members = joined.text().orElseThrow();
+        joined.write("\0\0\0\0");
+
+        var copy = new LocalCopy(KnownCluster.withoutDraft(ClusterFile.read(alice.directory.file()), alice.directory));
+
+        assertThat(copy.files().texts()).containsEntry("joined", members);
+        copy.update(LocalCopy.baseOf(alice.directory).orElseThrow(), copy.savedFile());
+        assertThat(joined.text()).contains(members);
     }
 
     @Test

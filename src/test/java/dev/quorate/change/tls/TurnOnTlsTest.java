@@ -15,6 +15,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.TlsSwitchRecord;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
@@ -211,7 +212,8 @@ class TurnOnTlsTest {
     }
 
     private UnfinishedOperation unfinished(TlsSwitch.Phase phase) throws IOException {
-        Files.deleteIfExists(known(PLAIN).clusterDirectory().tlsSwitch());
+        Files.deleteIfExists(
+                known(PLAIN).clusterDirectory().state(StateFile.TLS_SWITCH).path());
         return UnfinishedOperations.of(in(phase, SECURE).clusterDirectory()).getFirst();
     }
 
@@ -233,7 +235,7 @@ class TurnOnTlsTest {
     private KnownCluster in(TlsSwitch.Phase phase, String text) throws IOException {
         KnownCluster cluster = edited(PLAIN, SECURE);
         Files.writeString(
-                cluster.clusterDirectory().tlsSwitch(),
+                cluster.clusterDirectory().state(StateFile.TLS_SWITCH).path(),
                 TlsSwitchRecord.text(cluster.tlsSwitch().orElseThrow().in(phase)));
         return known(text);
     }
@@ -242,7 +244,7 @@ class TurnOnTlsTest {
         KnownCluster cluster = known(before);
         cluster.recordApplied();
         Files.writeString(
-                cluster.clusterDirectory().joined(),
+                cluster.clusterDirectory().state(StateFile.JOINED).path(),
                 JoinedMembers.text(List.of("etcd1", "etcd2")).orElseThrow());
         return known(now);
     }

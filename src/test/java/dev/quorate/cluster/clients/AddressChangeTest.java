@@ -3,6 +3,7 @@ package dev.quorate.cluster.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.application.Application;
 import dev.quorate.model.application.FoundApplication;
 import dev.quorate.session.clients.ApplicationSurvey;
@@ -26,7 +27,7 @@ class AddressChangeTest {
     /** Carries out one change, and returns whether it took the last old address. */
     private boolean change(String before, String after) throws IOException {
         ClusterDirectory cluster = new ClusterDirectory(directory);
-        Files.createDirectories(cluster.addedEndpoints().getParent());
+        Files.createDirectories(cluster.state(StateFile.ADDED_ENDPOINTS).path().getParent());
         List<String> wanted = List.of(after.split(" "));
         ClientChange change = AddressChange.of(cluster, List.of(before.split(" ")), wanted, wanted)
                 .orElseThrow();

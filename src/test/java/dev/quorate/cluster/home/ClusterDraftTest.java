@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
+import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.up.ClusterUp;
+import dev.quorate.cluster.migration.Migration;
+import dev.quorate.cluster.records.OperationJournal;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterFile;
@@ -149,7 +154,7 @@ class ClusterDraftTest {
         KnownCluster cluster = beside(moved() + LIMIT);
         assertThat(cluster.draft().takeForRestore().document().text()).isEqualTo(moved() + LIMIT);
 
-        Files.writeString(cluster.clusterDirectory().recovery(), "");
+        Files.writeString(cluster.clusterDirectory().state(StateFile.RECOVERY).path(), "");
 
         assertThat(cluster.draft().takeForRestore().document().text()).isEqualTo(moved());
     }
@@ -222,8 +227,8 @@ class ClusterDraftTest {
     void aChangeThatIsKilledWhileItSavesItsFileLeavesNoEditThatUndoesIt(int steps, boolean hasJournal)
             throws Exception {
         if (!hasJournal) {
-            Files.delete(directory.applied());
-            Files.delete(directory.target());
+            Files.delete(directory.state(StateFile.APPLIED).path());
+            Files.delete(directory.state(StateFile.TARGET).path());
         }
         for (Step step : savingSteps().subList(0, steps)) {
             step.apply();
@@ -235,7 +240,7 @@ class ClusterDraftTest {
 
         assertThat(directory.file()).content().contains("3.6.16");
         assertThat(running().spec().etcd().version()).hasToString("3.6.16");
-        assertThat(directory.applied()).hasContent(APPLIED);
+        assertThat(directory.state(StateFile.APPLIED).path()).hasContent(APPLIED);
     }
 
     private KnownCluster upgraded() {
@@ -267,37 +272,41 @@ class ClusterDraftTest {
 
         change.recordApplied();
 
-        assertThat(directory.moves()).doesNotExist();
+        assertThat(directory.files(StateFile.MOVES)).isEmpty();
     }
 
     @Test
     void theDraftOfAnEarlierReleaseStaysOne() throws IOException {
-        Files.delete(directory.target());
-        Files.writeString(directory.operations(), "RESTART\tcluster restart\n");
+        Files.delete(directory.state(StateFile.TARGET).path());
+        new OperationJournal(directory)
+                .put(UnfinishedOperation.of(UnfinishedOperation.Kind.RESTART, "cluster restart", "prod"));
+        drafted(moved() + LIMIT);
+
+        Migration.convert(directory);
 
         assertThat(beside(moved() + LIMIT).document().text()).isEqualTo(APPLIED);
-        assertThat(directory.target()).doesNotExist();
     }
 
     @Test
     void theUnfinishedChangeOfAnEarlierReleaseKeepsItsTarget() throws IOException {
-        Files.delete(directory.target());
-        Files.writeString(directory.operations(), "SETTINGS\tcluster up\n");
+        Files.delete(directory.state(StateFile.TARGET).path());
+        new OperationJournal(directory)
+                .put(UnfinishedOperation.of(UnfinishedOperation.Kind.SETTINGS, "cluster up", "prod"));
         drafted(moved());
 
-        new AppliedJournal(directory).migrate();
+        Migration.convert(directory);
 
         assertThat(beside(APPLIED + LIMIT).document().text()).isEqualTo(moved());
     }
 
     @Test
     void anUpgradeThatAnEarlierReleaseWroteOnlyIntoTheDraftIsApplied() throws IOException {
-        Files.delete(directory.target());
-        Files.setLastModifiedTime(directory.applied(), FileTime.fromMillis(1000));
+        Files.delete(directory.state(StateFile.TARGET).path());
+        Files.setLastModifiedTime(directory.state(StateFile.APPLIED).path(), FileTime.fromMillis(1000));
         drafted(APPLIED + LIMIT);
         drafted(APPLIED.replace("3.5.30", "3.6.16") + LIMIT);
 
-        new AppliedJournal(directory).abandonTarget();
+        Migration.convert(directory);
 
         assertThat(running().document().text()).contains("3.6.16").doesNotContain("2000");
     }
@@ -313,6 +322,8 @@ class ClusterDraftTest {
                 "member replace etcd2",
                 "etcd.version: 3.6.16, members.etcd1.address: 10.0.0.8, members.etcd2.address: 10.0.0.9");
 
+        Migration.convert(directory);
+
         assertThat(running().document().text()).isEqualTo(moved());
     }
 
@@ -321,6 +332,8 @@ class ClusterDraftTest {
         leftByEarlierRelease(
                 withoutSecond().replace("3.5.30", "3.7.0"), "cluster upgrade 3.6.16", "etcd.version: 3.6.16");
 
+        Migration.convert(directory);
+
         assertThat(running().document().text()).isEqualTo(APPLIED.replace("3.5.30", "3.6.16"));
     }
 
@@ -328,18 +341,20 @@ class ClusterDraftTest {
     void aShrinkByAnEarlierReleaseAppliesNoVersion() throws IOException {
         leftByEarlierRelease(
                 withoutSecond().replace("3.5.30", "3.6.16"), "cluster shrink etcd2", "etcd.version: 3.6.16");
-        Files.writeString(directory.joined(), "etcd1\n");
+        Files.writeString(directory.state(StateFile.JOINED).path(), "etcd1\n");
+
+        Migration.convert(directory);
 
         assertThat(running().document().text()).isEqualTo(withoutSecond());
     }
 
     private void leftByEarlierRelease(String file, String command, String details) throws IOException {
-        Files.delete(directory.target());
-        Files.setLastModifiedTime(directory.applied(), FileTime.fromMillis(1000));
+        Files.delete(directory.state(StateFile.TARGET).path());
+        Files.setLastModifiedTime(directory.state(StateFile.APPLIED).path(), FileTime.fromMillis(1000));
         drafted(APPLIED + LIMIT);
         drafted(file);
         Files.writeString(
-                directory.sharedBase(),
+                directory.state(StateFile.SHARED_BASE).path(),
                 "change 2026-01-01T00:00:00Z\talice\tc\t%s\tDONE\t%s\t1\n".formatted(command, details));
     }
 
@@ -390,12 +405,24 @@ class ClusterDraftTest {
         assertThat(waiting.draft().filesWith(waiting.document().text())).containsEntry(directory.file(), later);
     }
 
-    @Test
-    void damagedAppliedSettingsStopAChange() throws IOException {
-        Files.writeString(directory.applied(), APPLIED + "of-a-later-release: 1\n");
+    @ParameterizedTest
+    @CsvSource({
+        "applied.yaml, 'name: prod\nof-a-later-release: 1', is damaged",
+        "applied.yaml, '', is damaged",
+        "target.yaml, '{', is damaged",
+        "moves/etcd1, x, is damaged",
+        "joined, 'etcd1\n???', is damaged",
+        "tls-switch, clients NONE, is damaged",
+        "operations, 'SHRINK\tcluster shr', is damaged",
+        "operations, 'SPLIT\ta\tb\tRUNNING\tc\td\te\ttrue\tf\tg', was written by a newer release",
+    })
+    void anUnusableEssentialFileStopsAChangeAndNoLook(String name, String text, String error) throws IOException {
+        AtomicFile.write(directory.journal().resolve(name), text);
+
         KnownCluster cluster = beside(APPLIED + LIMIT);
 
+        assertThat(cluster.isNew()).isFalse();
         assertThatThrownBy(() -> MemberAccess.require(new ClusterUp(PlanOptions.NONE), cluster))
-                .hasMessageContaining("applied.yaml is damaged");
+                .hasMessageContaining(name + " " + error);
     }
 }

@@ -6,8 +6,10 @@ import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.migration.Migration;
 import dev.quorate.cluster.records.UnfinishedOperation.Kind;
 import dev.quorate.cluster.records.UnfinishedOperation.State;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.spec.file.ClusterDocument;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +33,7 @@ class OperationJournalTest {
     void create(@TempDir Path home) throws IOException {
         cluster = new ClusterDirectory(home.resolve("prod"));
         journal = new OperationJournal(cluster);
-        Files.createDirectories(cluster.operations().getParent());
+        Files.createDirectories(cluster.state(StateFile.OPERATIONS).path().getParent());
     }
 
     @Test
@@ -80,19 +82,23 @@ class OperationJournalTest {
     void aDamagedLineHidesNoOther() throws IOException {
         journal.put(UPGRADE);
         Files.writeString(
-                cluster.operations(), "GROW\tcluster gr\n" + "LATER\t".repeat(12) + "\n", StandardOpenOption.APPEND);
+                cluster.state(StateFile.OPERATIONS).path(),
+                "GROW\tcluster gr\n" + "LATER\t".repeat(12) + "\n",
+                StandardOpenOption.APPEND);
 
         assertThat(journal.read()).containsExactly(UPGRADE);
     }
 
     @Test
-    void entriesOfFormat7SurviveTheNextWrite() throws IOException {
+    void entriesOfFormat7AreConverted() throws IOException {
         Files.writeString(
-                cluster.unfinished(), "etcd3 cluster shrink etcd3 prod\n* pki rotate-ca prod --until-step 2\n");
+                cluster.state(StateFile.EARLIER_OPERATIONS).path(),
+                "etcd3 cluster shrink etcd3 prod\n* pki rotate-ca prod --until-step 2\n");
 
+        Migration.convert(cluster);
         journal.put(UPGRADE);
 
-        assertThat(cluster.unfinished()).doesNotExist();
+        assertThat(cluster.state(StateFile.EARLIER_OPERATIONS).path()).doesNotExist();
         assertThat(journal.read())
                 .filteredOn(operation -> operation.progress().exclusive())
                 .map(operation -> operation.commands().toContinue())

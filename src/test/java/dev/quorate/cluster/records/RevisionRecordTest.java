@@ -3,6 +3,7 @@ package dev.quorate.cluster.records;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.session.health.SizeLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ class RevisionRecordTest {
                 .map(RevisionRecord::revision)
                 .contains(7L);
 
-        Files.writeString(clusterDirectory.revision(), "seven");
+        Files.writeString(clusterDirectory.state(StateFile.REVISION).path(), "seven");
 
         assertThat(RevisionRecord.of(clusterDirectory)).isEmpty();
     }

@@ -6,17 +6,21 @@ import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.migration.Migration;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.PortableFile;
 import dev.quorate.model.spec.file.SettingPath;
+import dev.quorate.session.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +52,7 @@ class StoredRecordTest {
 
         ClusterDirectory copy = join(record, home);
 
-        assertThat(copy.sharedBase()).hasSameTextualContentAs(FORMAT_1);
+        assertThat(copy.state(StateFile.SHARED_BASE).path()).hasSameTextualContentAs(FORMAT_1);
         assertThat(JoinedMembers.of(copy).names()).containsExactly("etcd1", "etcd2", "etcd3");
         assertThat(UnfinishedOperations.of(copy))
                 .extracting(UnfinishedOperation::title)
@@ -85,7 +89,7 @@ class StoredRecordTest {
                 join(HostRecords.parse(text, SharedFilesTest.CLUSTER).orElseThrow(), home);
 
         assertThat(copy.file()).content().contains(version).doesNotContain("snapshot-count");
-        assertThat(copy.applied()).hasSameTextualContentAs(copy.file());
+        assertThat(copy.state(StateFile.APPLIED).path()).hasSameTextualContentAs(copy.file());
     }
 
     /** The first operator's journal and a copy that is made from a host's record say the same. Only a published draft is left out. */
@@ -114,7 +118,7 @@ class StoredRecordTest {
                     .contains("3.5.30", "snapshot-count: 50000")
                     .doesNotContain("max-request-bytes");
         } else {
-            assertThat(copy.sharedBase()).hasSameTextualContentAs(onHost);
+            assertThat(copy.state(StateFile.SHARED_BASE).path()).hasSameTextualContentAs(onHost);
         }
         for (ClusterDirectory each : List.of(stored, copy)) {
             assertThat(JoinedMembers.of(each).names()).containsExactly("etcd1", "etcd2", "etcd3");
@@ -125,16 +129,20 @@ class StoredRecordTest {
     }
 
     @Test
-    void aStoredDraftIsToldFromTheTargetOfAChange() {
-        assertThat(inForce("drafted")).contains("3.5.30").doesNotContain("max-request-bytes");
-        assertThat(inForce("changing")).contains("snapshot-count: 70000");
-        assertThat(inForce("moving")).contains("peer: 2390");
-        assertThat(inForce("switching")).contains("clients: mutual");
-        assertThat(inForce("upgrading")).contains("3.6.16");
+    void aStoredDraftIsToldFromTheTargetOfAChange(@TempDir Path home) throws IOException {
+        FileUtils.copyDirectory(CLUSTERS.toFile(), home.resolve("clusters").toFile());
+        Migration.open(new StateDirectory(home));
+
+        assertThat(inForce(home, "drafted")).contains("3.5.30").doesNotContain("max-request-bytes");
+        assertThat(inForce(home, "changing")).contains("snapshot-count: 70000");
+        assertThat(inForce(home, "moving")).contains("peer: 2390");
+        assertThat(inForce(home, "switching")).contains("clients: mutual");
+        assertThat(inForce(home, "upgrading")).contains("3.6.16");
     }
 
-    private static String inForce(String cluster) {
-        return AppliedSettings.read(new ClusterDirectory(CLUSTERS.resolve(cluster)))
+    private static String inForce(Path home, String cluster) {
+        return AppliedSettings.read(
+                        new ClusterDirectory(home.resolve("clusters").resolve(cluster)))
                 .inForce()
                 .orElseThrow()
                 .text();

@@ -54,7 +54,7 @@ class RenumberedHostsTest {
                         Map.of(1L, "etcd1", 2L, "etcd2"),
                         List.of(),
                         List.of()),
-                cluster.clusterDirectory().identity());
+                cluster.clusterDirectory());
 
         assertThat(isOfFirst(7, 1, "etcd1", "10.0.0.9")).isTrue();
         assertThat(isOfFirst(7, 2, "etcd2", "10.0.0.9")).isFalse();

@@ -1,6 +1,7 @@
 package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.cluster.state.JournalFile;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -15,6 +16,11 @@ import java.util.Optional;
  * @param content empty to delete the record
  */
 public record KeepRecord(Host here, String title, Path file, Optional<String> content) implements Step {
+
+    /** For a file of the journal on this machine. */
+    public KeepRecord(Host here, String title, JournalFile file, Optional<String> content) {
+        this(here, title, file.path(), content);
+    }
 
     @Override
     public StepLabel label() {

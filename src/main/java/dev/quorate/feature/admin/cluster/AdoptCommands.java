@@ -18,6 +18,7 @@ import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.shared.ClusterAccess;
 import dev.quorate.cluster.shared.MemberLogin;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -309,7 +310,7 @@ public record AdoptCommands(
         if (adoption.complete()) {
             kept.recordAdoptionVerified();
         } else {
-            Files.deleteIfExists(kept.adoptionVerified());
+            kept.state(StateFile.ADOPTION_VERIFIED).delete();
         }
         KnownCluster.of(ClusterFile.read(written), kept).recordApplied();
     }

@@ -11,6 +11,7 @@ import dev.quorate.cluster.shared.CopyUpdate;
 import dev.quorate.cluster.shared.FoundRecord;
 import dev.quorate.cluster.shared.LocalCopy;
 import dev.quorate.cluster.shared.SharedRecord;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.ClusterFile;
@@ -50,8 +51,7 @@ record ClusterJoin(Invocation invocation, StateDirectory stateDirectory, Optiona
 
     /** The recorded cluster file; empty if it is to be derived from the hosts, as it is when a cluster is adopted again. */
     Optional<PortableFile> file() {
-        if (found.isEmpty()
-                || (Files.exists(directory().file()) && Files.exists(directory().joined()))) {
+        if (found.isEmpty() || (Files.exists(directory().file()) && directory().has(StateFile.JOINED))) {
             return Optional.empty();
         }
         Optional<PortableFile> file = found.get().file(name);

@@ -3,9 +3,9 @@ package dev.quorate.feature.admin.cluster;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.runner.MemberChanges;
-import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.EssentialFiles;
 import dev.quorate.cluster.shared.ClusterAccess;
 import dev.quorate.cluster.shared.CopyComparison;
 import dev.quorate.cluster.shared.CopyUpdate;
@@ -70,7 +70,7 @@ record CopyUpdater(MemberChanges changes, ClusterAccess access) {
         }
         boolean current = found.unseen().isEmpty()
                 && !invocation.given(FROM)
-                && new AppliedJournal(cluster.clusterDirectory()).damaged().isEmpty();
+                && new EssentialFiles(cluster.clusterDirectory()).unusable().isEmpty();
         if (!found.unseen().isEmpty()) {
             found.statement().lines().forEach(invocation::note);
         }

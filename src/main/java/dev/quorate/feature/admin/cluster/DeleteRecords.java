@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.JournalFile;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
@@ -30,6 +31,8 @@ record DeleteRecords(Host here, ClusterDirectory cluster) implements Step {
     }
 
     private List<Path> records() {
-        return cluster.files(StateFile.Deletion.WITH_CLUSTER);
+        return cluster.files(StateFile.Deletion.WITH_CLUSTER).stream()
+                .map(JournalFile::path)
+                .toList();
     }
 }

@@ -12,6 +12,7 @@ import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandRestart;
 import dev.quorate.kernel.command.Invocation;
@@ -21,7 +22,6 @@ import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,8 +30,7 @@ record ManualStart(SharedServices shared) {
     /** The member has been added by then, so a host that cannot be changed is only a warning. */
     void allow(Invocation invocation, PeerUrls urls) throws Exception {
         Optional<String> context = shared.sessions().current().cluster();
-        if (context.filter(name -> Files.exists(
-                        new ClusterDirectory(shared.stateDirectory().cluster(name)).identity()))
+        if (context.filter(name -> new ClusterDirectory(shared.stateDirectory().cluster(name)).has(StateFile.IDENTITY))
                 .isEmpty()) {
             return;
         }

@@ -9,6 +9,8 @@ import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.state.JournalFile;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.admin.pki.RotateAuthority.Phase;
 import dev.quorate.kernel.command.BadValueException;
@@ -23,8 +25,6 @@ import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.file.SettingPath;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.SudoFlags;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 
 /** {@code pki rotate-ca}. */
@@ -104,8 +104,8 @@ record RotationCommands(SharedServices shared) implements CommandGroup {
 
     /** A second rotation would create another CA than the one that members and clients have been given. */
     private static void requireNotBegunElsewhere(AuthorityRotation rotation, KnownCluster cluster) {
-        Path mark = cluster.clusterDirectory().rotation();
-        if (Files.exists(mark) && !rotation.isOpen()) {
+        JournalFile mark = cluster.clusterDirectory().state(StateFile.ROTATION);
+        if (mark.exists() && !rotation.isOpen()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "a CA rotation of %s was started on another machine, which has the new CA"

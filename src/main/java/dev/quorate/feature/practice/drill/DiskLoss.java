@@ -1,9 +1,9 @@
 package dev.quorate.feature.practice.drill;
 
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
-import java.nio.file.Files;
 import java.util.List;
 
 /** Members crash and have no data afterwards. */
@@ -32,7 +32,7 @@ record DiskLoss() implements Disaster {
         return new CheckRequirement(
                 node.name(),
                 () -> !new HiddenData(node).exists()
-                        || (!Files.exists(drill.cluster().clusterDirectory().recovery()) && !isRemoved(drill, node)),
+                        || (!drill.cluster().clusterDirectory().has(StateFile.RECOVERY) && !isRemoved(drill, node)),
                 "its old data cannot be restored, because the member has been removed from the cluster or"
                         + " a recovery is unfinished",
                 "complete the recovery, or run: member replace " + node.name());

@@ -2,6 +2,7 @@ package dev.quorate.feature.practice.sandbox;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.JournalFile;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
@@ -45,7 +46,8 @@ record DeleteSandbox(Host host, ClusterDirectory clusterDirectory) implements St
 
     private List<Path> inOrder() {
         return Stream.concat(
-                        clusterDirectory.files(StateFile.Deletion.WITH_CLUSTER).stream(),
+                        clusterDirectory.files(StateFile.Deletion.WITH_CLUSTER).stream()
+                                .map(JournalFile::path),
                         Stream.of(clusterDirectory.file(), clusterDirectory.members(), clusterDirectory.pki()))
                 .toList();
     }

@@ -63,6 +63,6 @@ record InstalledBackupAgents(ClusterHosts hosts, KnownCluster cluster, Continuou
     }
 
     private KnownDestinations known() {
-        return new KnownDestinations(cluster.clusterDirectory().backups());
+        return KnownDestinations.of(cluster.clusterDirectory());
     }
 }

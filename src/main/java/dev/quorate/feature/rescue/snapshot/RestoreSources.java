@@ -29,8 +29,9 @@ record RestoreSources(ContinuousBackups backups) {
     Optional<LastSnapshot> best(ClusterDirectory cluster, Optional<LastSnapshot> snapshot) {
 
         Instant created = RevisionRecord.of(cluster).map(RevisionRecord::time).orElse(Instant.MIN);
-        List<LastSnapshot> points = new KnownDestinations(cluster.backups())
-                .all().stream().flatMap(place -> ends(place, created)).toList();
+        List<LastSnapshot> points = KnownDestinations.of(cluster).all().stream()
+                .flatMap(place -> ends(place, created))
+                .toList();
         List<LastSnapshot> all =
                 Stream.concat(points.stream(), snapshot.stream()).toList();
         Optional<LastSnapshot> newest = all.stream().max(Comparator.comparing(LastSnapshot::saved));

@@ -2,13 +2,10 @@ package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.backup.snapshot.StoredSnapshot;
-import dev.quorate.base.files.AtomicFile;
-import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.state.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -19,13 +16,8 @@ import java.util.Optional;
 record SavedElsewhere(ClusterDirectory cluster) {
     void remember(Path snapshot) {
         Path file = snapshot.toAbsolutePath().normalize();
-        try {
-            if (!file.startsWith(cluster.directory()) && Files.isDirectory(cluster.directory())) {
-                PrivateFiles.createDirectory(cluster.journal());
-                AtomicFile.write(record(), file.toString());
-            }
-        } catch (IOException _) {
-            // The snapshot is complete all the same.
+        if (!file.startsWith(cluster.directory()) && Files.isDirectory(cluster.directory())) {
+            cluster.state(StateFile.SAVED_ELSEWHERE).write(file.toString());
         }
     }
 
@@ -43,14 +35,13 @@ record SavedElsewhere(ClusterDirectory cluster) {
     }
 
     private Optional<StoredSnapshot> last() {
+        Optional<Path> file = cluster.state(StateFile.SAVED_ELSEWHERE)
+                .read(text -> Optional.of(Path.of(text)))
+                .value();
         try {
-            return Optional.of(StoredSnapshot.of(Path.of(Files.readString(record()))));
-        } catch (IOException | InvalidPathException _) {
+            return file.isEmpty() ? Optional.empty() : Optional.of(StoredSnapshot.of(file.get()));
+        } catch (IOException _) {
             return Optional.empty();
         }
-    }
-
-    private Path record() {
-        return cluster.path(StateFile.SAVED_ELSEWHERE);
     }
 }

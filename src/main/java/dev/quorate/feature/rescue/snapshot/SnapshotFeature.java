@@ -91,7 +91,7 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
         var directory = new ClusterDirectory(shared.stateDirectory().cluster(cluster));
         return Stream.concat(newestFirst(cluster), new SavedElsewhere(directory).stillOf(cluster).stream())
                 .sorted(StoredSnapshot.NEWEST_FIRST)
-                .filter(new SnapshotOwner(id, RecordCopies.in(directory.identity()))::owns);
+                .filter(new SnapshotOwner(id, RecordCopies.in(directory))::owns);
     }
 
     private Optional<LastSnapshot> firstUndamaged(Stream<StoredSnapshot> snapshots) {

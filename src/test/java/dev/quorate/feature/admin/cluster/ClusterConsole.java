@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.cluster;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.feature.admin.cluster.lint.NameResolver;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -58,9 +59,9 @@ final class ClusterConsole {
     /** Saves how {@code cluster}, which others built, is reached. */
     void adopted(String cluster, EtcdSettings way) throws IOException {
         ClusterDirectory kept = new ClusterDirectory(home.resolve("clusters").resolve(cluster));
-        Files.createDirectories(kept.adopted().getParent());
-        Files.writeString(kept.adopted(), cluster);
-        Files.writeString(kept.joined(), "");
+        Files.createDirectories(kept.state(StateFile.ADOPTED).path().getParent());
+        Files.writeString(kept.state(StateFile.ADOPTED).path(), cluster);
+        Files.writeString(kept.state(StateFile.JOINED).path(), "");
         saved.put(cluster, way);
     }
 

@@ -12,6 +12,7 @@ import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterFile;
@@ -147,7 +148,8 @@ class UpdateFromHostsTest {
         KnownCluster cluster = running();
         Function<NodeSpec, Host> hosts = member -> reached.getOrDefault(member.name(), host);
         List<NodeLayout> all = cluster.layouts(hosts);
-        FakeHost here = new FakeHost("here").withFile(directory.applied(), APPLIED, FileAccess.PRIVATE);
+        FakeHost here =
+                new FakeHost("here").withFile(directory.state(StateFile.APPLIED).path(), APPLIED, FileAccess.PRIVATE);
         var tools = new OperationTools(here, null, null, null, null);
         var context = new OperationContext(
                 cluster, all, all.subList(0, reached.size()), hosts, tools, _ -> Optional.empty(), "");
@@ -156,7 +158,7 @@ class UpdateFromHostsTest {
         for (Step step : update.plan(context).getFirst().steps()) {
             step.apply();
         }
-        return here.text(directory.applied());
+        return here.text(directory.state(StateFile.APPLIED).path());
     }
 
     private KnownCluster running() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.testing.LocalCluster;
 import java.io.IOException;
@@ -110,7 +111,7 @@ class WithoutAuthorityIT {
         assertThat(result.status()).as(line).isNotZero();
         assertThat(result.errorText()).contains("pki import");
         assertThat(directory.file()).hasContent(before);
-        assertThat(directory.operations()).doesNotExist();
+        assertThat(directory.state(StateFile.OPERATIONS).path()).doesNotExist();
         assertThat(directory.pki()).doesNotExist();
     }
 

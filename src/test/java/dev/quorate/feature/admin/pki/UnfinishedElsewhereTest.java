@@ -11,6 +11,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ class UnfinishedElsewhereTest {
 
     @Test
     void noSecondRotationBegins() throws IOException {
-        Files.writeString(joined().clusterDirectory().rotation(), "1\n");
+        Files.writeString(joined().clusterDirectory().state(StateFile.ROTATION).path(), "1\n");
 
         assertThat(new Program(home).scriptFails("pki rotate-ca lab --yes").errorText())
                 .contains("started on another machine");

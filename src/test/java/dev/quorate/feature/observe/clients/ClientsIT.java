@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.Program;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.feature.practice.sandbox.SandboxProcesses;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.Tools;
@@ -181,7 +182,9 @@ class ClientsIT {
         String network = cluster.settings().endpoints().getFirst().host().replaceFirst("\\d+$", "");
         startWatcher("ca.crt");
         Files.writeString(
-                new ClusterDirectory(home.resolve("clusters/lab")).addedEndpoints(),
+                new ClusterDirectory(home.resolve("clusters/lab"))
+                        .state(StateFile.ADDED_ENDPOINTS)
+                        .path(),
                 cluster.settings().endpoints().stream()
                         .limit(2)
                         .map(each -> each + "\n")

@@ -16,6 +16,7 @@ import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.model.spec.ConfigurationSpec.Ports;
 import dev.quorate.testing.FakeInvocation;
@@ -97,11 +98,11 @@ class SandboxIT {
         console.run("sandbox", "up", "--members", "1");
         ClusterDirectory records = console.sandbox().required().clusterDirectory();
         RevisionRecord.write(records, 1_000_000_000);
-        Files.writeString(records.recovery(), "unfinished");
+        Files.writeString(records.state(StateFile.RECOVERY).path(), "unfinished");
 
         console.run(console.prepare("sandbox", "down", "--purge").assumingYes());
-        assertThat(records.recovery()).doesNotExist();
-        assertThat(records.identity()).doesNotExist();
+        assertThat(records.state(StateFile.RECOVERY).path()).doesNotExist();
+        assertThat(records.state(StateFile.IDENTITY).path()).doesNotExist();
         console.run("sandbox", "up", "--members", "1");
 
         assertThat(RevisionRecord.of(records).orElseThrow().isLostAt(1)).isFalse();

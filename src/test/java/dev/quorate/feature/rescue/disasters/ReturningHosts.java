@@ -47,7 +47,7 @@ record ReturningHosts(Lab lab, Incident incident) {
     }
 
     private boolean areExcluded() {
-        return RecordCopies.in(Lab.clusterIn(lab.home()).identity())
+        return RecordCopies.in(Lab.clusterIn(lab.home()))
                 .filter(record -> record.outsiders().containsAll(away()))
                 .isPresent();
     }

@@ -46,8 +46,8 @@ class RestoreSourcesTest {
         lastFile = written.changes(2, 10, 20, false);
         StateDirectory stateDirectory = new StateDirectory(directory);
         cluster = new ClusterDirectory(stateDirectory.cluster("prod"));
-        new KnownDestinations(cluster.backups()).add(place.toString());
-        new KnownDestinations(cluster.backups()).add(directory.resolve("absent").toString());
+        KnownDestinations.of(cluster).add(place.toString());
+        KnownDestinations.of(cluster).add(directory.resolve("absent").toString());
         Sessions sessions = new Sessions(new SessionResolver(Map.of(), new ContextStore(stateDirectory)).forOneLine());
         SnapshotLocations locations = new SnapshotLocations(
                 new SnapshotDirectory(stateDirectory, sessions, Clock.systemUTC()),

@@ -122,6 +122,11 @@ record ChangeVersion(
     @Override
     public Optional<UnfinishedOperation> record(KnownCluster cluster) {
         return Optional.of(UnfinishedOperation.of(
-                UnfinishedOperation.Kind.VERSION, new VersionHop(target, rung.direction()).command(), cluster.name()));
+                        UnfinishedOperation.Kind.VERSION,
+                        new VersionHop(target, rung.direction()).command(),
+                        cluster.name())
+                .inPhase(
+                        target.equals(rung.version()) ? "" : "it is changing to %s first".formatted(rung.version()),
+                        false));
     }
 }

@@ -7,6 +7,7 @@ import dev.quorate.change.runner.ShareJournal;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -14,7 +15,6 @@ import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.spec.file.SettingPath;
 import dev.quorate.session.passphrase.SudoFlags;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,7 +57,7 @@ record RecoveryEndCommands(SharedServices shared, ClusterChoice choice) implemen
         Optional<RecoveryRecord> record = RecoveryRecord.read(cluster.clusterDirectory());
         if (record.isPresent()) {
             shared.operations().run(invocation, cluster, new AbortRecovery(record.get()));
-        } else if (Files.exists(cluster.clusterDirectory().recovery()) && !invocation.dryRun()) {
+        } else if (cluster.clusterDirectory().has(StateFile.RECOVERY) && !invocation.dryRun()) {
             RecoveryRecord.delete(cluster.clusterDirectory());
             ShareJournal.run(shared.operations(), invocation, cluster);
             invocation.note("the recovery record was damaged and has been deleted; no data was moved");

@@ -56,7 +56,7 @@ record FollowCommand(SharedServices shared, SnapshotSaving saving) {
                 }),
                 () -> session.cluster()
                         .flatMap(cluster -> RecordCopies.in(
-                                new ClusterDirectory(shared.stateDirectory().cluster(cluster)).identity())),
+                                new ClusterDirectory(shared.stateDirectory().cluster(cluster)))),
                 shared.stateDirectory(),
                 new AgentClock(shared.clock()),
                 invocation::note);

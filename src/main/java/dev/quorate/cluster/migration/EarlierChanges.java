@@ -1,4 +1,4 @@
-package dev.quorate.cluster.home;
+package dev.quorate.cluster.migration;
 
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
@@ -52,7 +52,7 @@ public record EarlierChanges(List<Entry> history, List<String> joined) {
     }
 
     /** The text of {@code applied}, with what was applied of {@code draft}. */
-    public String madeIn(ClusterDocument applied, ClusterDocument draft) {
+    String madeIn(ClusterDocument applied, ClusterDocument draft) {
         try {
             return withVersion(withMembers(applied, draft), applied.spec(), draft);
         } catch (OperatorException e) {
