@@ -1,5 +1,7 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.cluster.state.StateFile;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -92,8 +94,8 @@ class EmptyStartIT {
             Host host = node(member).host();
             host.files().delete(host.root().resolve("var/lib/quorate-etcd/shared"));
         }
-        Files.delete(cluster.known().clusterDirectory().joined());
-        Files.delete(cluster.known().clusterDirectory().identity());
+        Files.delete(cluster.known().clusterDirectory().state(StateFile.JOINED).path());
+        Files.delete(cluster.known().clusterDirectory().state(StateFile.IDENTITY).path());
     }
 
     private void assertDoesNotStartEmpty(String... members) throws InterruptedException {

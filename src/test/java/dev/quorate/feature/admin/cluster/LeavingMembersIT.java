@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.cluster.state.StateFile;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -100,7 +102,7 @@ class LeavingMembersIT {
 
         program().scriptSucceeds("cluster shrink etcd3 lab --yes; cluster up lab --yes");
         assertThat(cluster.state().listed()).hasSize(2);
-        assertThat(cluster.known().clusterDirectory().operations()).doesNotExist();
+        assertThat(cluster.known().clusterDirectory().state(StateFile.OPERATIONS).path()).doesNotExist();
     }
 
     @Test

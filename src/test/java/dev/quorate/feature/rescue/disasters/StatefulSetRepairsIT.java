@@ -1,5 +1,7 @@
 package dev.quorate.feature.rescue.disasters;
 
+import dev.quorate.cluster.state.StateFile;
+
 import static dev.quorate.feature.rescue.disasters.StatefulSetScenarios.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -193,12 +195,12 @@ class StatefulSetRepairsIT {
         succeeds("cluster adopt lab " + site.adoptionFlags());
 
         assertThat(lab.type("recover").text()).contains("interrupted: recover restore");
-        assertThat(Lab.clusterIn(home).sharedBase())
+        assertThat(Lab.clusterIn(home).state(StateFile.SHARED_BASE).path())
                 .content()
                 .contains("file recovery")
                 .doesNotContain("cluster.yaml");
         succeeds("recover restore %s --yes".formatted(snapshot));
-        assertThat(Lab.clusterIn(home).sharedBase()).content().doesNotContain("file recovery");
+        assertThat(Lab.clusterIn(home).state(StateFile.SHARED_BASE).path()).content().doesNotContain("file recovery");
         requireKeys(kept);
     }
 
