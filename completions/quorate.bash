@@ -455,8 +455,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--sudo-password-file=file' '--sudo-password-env=' '1=directory')
         ;;
     'snapshot copy')
-        flags=(--sudo-password-file --sudo-password-env --at --rev --wal-dir --salvage --omit-uncertain --omit-uncertain-prefix)
-        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '--wal-dir=directory' '--omit-uncertain-prefix=' '1=live' '2=file' '*=file')
+        flags=(--sudo-password-file --sudo-password-env --at --rev --wal-dir --salvage --bump-revision --omit-uncertain --omit-uncertain-prefix)
+        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '--wal-dir=directory' '--bump-revision=' '--omit-uncertain-prefix=' '1=live' '2=file' '*=file')
         ;;
     'snapshot prune')
         flags=(--sudo-password-file --sudo-password-env --keep --within)

@@ -9,6 +9,7 @@ failed-changes InterruptedChangesE2E,FailedCommandsOnHostsIT#units,BadChanges*,M
 kubeadm Kubeadm*,StaticPod*
 kubernetes Kubernetes*,ApiServer*,FailedCommandsOnHostsIT#staticPods,StatefulSetGuards*,StatefulSetProcedure*
 containers Container*,*InContainersIT,FailedCommandsOnHostsIT
+rancher RancherServersIT
 statefulsets StatefulSetRepairsIT#re*,StatefulSetNodesIT#re*+looks*+names*
 statefulset-failures StatefulSet*,*InStatefulSetsIT
 manual **/manual/*,*ManualE2E,*ProcedureE2E,**/help/*

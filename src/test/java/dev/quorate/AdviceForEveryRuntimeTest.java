@@ -245,6 +245,8 @@ class AdviceForEveryRuntimeTest {
             case PROCESS -> ServiceSpec.PROCESSES;
             case STATIC_POD -> ServiceSpec.STATIC_PODS;
             case CONTAINER -> ServiceSpec.CONTAINERS;
+            case K3S -> ServiceSpec.K3S;
+            case RKE2 -> ServiceSpec.RKE2;
             case STATEFULSET ->
                 ServiceSpec.of(new StatefulSetSpec(
                         Optional.empty(), "prod", "db", "etcd", Optional.empty(), "etcd", "busybox"));

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -130,20 +131,35 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
      * @throws OperatorException if etcd is found on none of them
      */
     public Adoption adopt(String name, List<String> addresses) throws InterruptedException {
-        return adopt(name, addresses, false);
+        return adopt(name, addresses, Optional.empty());
     }
 
-    /** Like {@link #adopt}, for a diagnosis: it also succeeds if no host has an etcd binary that runs, with a guess at the version. */
-    public Adoption examine(String name, List<String> addresses) throws InterruptedException {
-        return adopt(name, addresses, true);
+    /**
+     * Like {@link #adopt}, for a diagnosis: it also succeeds if no host has an etcd binary that runs, with a guess at the version.
+     *
+     * @param inventory receives that of the first host that answers, even if this fails
+     */
+    public Adoption examine(String name, List<String> addresses, Consumer<HostInventory> inventory)
+            throws InterruptedException {
+        return adopt(name, addresses, Optional.of(inventory));
     }
 
-    private Adoption adopt(String name, List<String> addresses, boolean mayGuess) throws InterruptedException {
+    private Adoption adopt(String name, List<String> addresses, Optional<Consumer<HostInventory>> examiner)
+            throws InterruptedException {
         Map<String, OperatorException> failures = new ConcurrentSkipListMap<>();
         List<NodeSpec> given = unnamed(addresses);
         try (var _ = ReadScope.open()) {
-            Optional<Adoption> containers = new ContainerAdopter(hosts, unit, ssh).adopt(name, given, failures);
-            return containers.isPresent() ? containers.get() : installed(name, given, failures, mayGuess);
+            Optional<Adoption> other = new ContainerAdopter(hosts, unit, ssh).adopt(name, given, failures);
+            Optional<NodeSpec> first = given.stream()
+                    .filter(node -> !failures.containsKey(node.address()))
+                    .findFirst();
+            if (examiner.isPresent() && first.isPresent()) {
+                examiner.get().accept(HostInventory.ifReadable(hosts.apply(first.get())));
+            }
+            if (other.isEmpty() && unit.stream().allMatch(RancherAdopter::isUnit)) {
+                other = new RancherAdopter(hosts, unit.isPresent(), ssh).adopt(name, given, failures);
+            }
+            return other.isPresent() ? other.get() : installed(name, given, failures, examiner.isPresent());
         } catch (OperatorException e) {
             throw new FailedStarts(given.stream().map(hosts).toList(), unit).explain(e);
         }
@@ -390,7 +406,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
     }
 
     /** @param login that of the whole cluster, which no member needs to repeat */
-    private static Adoption sorted(Adoption adoption, SshSpec login) {
+    static Adoption sorted(Adoption adoption, SshSpec login) {
         List<NodeSpec> all = adoption.spec().members().stream()
                 .map(member -> member.ssh().equals(login) ? member.withSsh(SshSpec.UNSET) : member)
                 .sorted(Comparator.comparing(NodeSpec::name))

@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.cluster.binary.EtcdProgram;
 import dev.quorate.cluster.container.HostContainers;
+import dev.quorate.cluster.hosts.RancherServer;
 import dev.quorate.cluster.node.HostAddresses;
 import dev.quorate.cluster.shared.HostRecord;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ record InstallationSurvey(Host host) {
     void ofFirstContact(String unit) throws InterruptedException {
         List<Pending.Work<?>> queries = new ArrayList<>(start(unit));
         queries.add(() -> HostContainers.on(host));
+        queries.add(() -> RancherServer.on(host));
+        queries.add(() -> HostInventory.pods(host));
         queries.add(() -> MemberInspector.listUnits(host, MemberInspector.LOADED_UNITS));
         host.survey(queries);
     }

@@ -343,7 +343,7 @@ record MemberInspector(Host host, EtcdVersion version) {
         }
     }
 
-    private Map<Path, CertificateChain> certificates(FoundUnit unit, FoundSettings found) throws InterruptedException {
+    Map<Path, CertificateChain> certificates(FoundUnit unit, FoundSettings found) throws InterruptedException {
         Map<Path, CertificateChain> certificates = new LinkedHashMap<>();
         for (Path path : paths(unit, found, CERTIFICATES).distinct().toList()) {
             FoundCertificate.chainAt(host, path).ifPresent(certificate -> certificates.put(path, certificate));

@@ -63,6 +63,7 @@ public record Failure(String what, Hint next, ExitCode exitCode, Refusal refusal
                     KUBERNETES_DENIES,
                     VOLUME_IN_USE,
                     NO_VOLUME,
+                    HIDDEN_LAYER,
                     NO_NODE,
                     NO_ETCD,
                     NOT_LOGGED_IN,

@@ -40,6 +40,8 @@ public enum Refusal {
     VOLUME_IN_USE,
     /** Not a refusal by etcd: the member has no volume yet, and an inspection does not create one. */
     NO_VOLUME,
+    /** Not a refusal by etcd: the data is inside a container, and its engine does not say where. */
+    HIDDEN_LAYER,
     /** Not a refusal by etcd: no node takes a pod with the member's volume. */
     NO_NODE,
     /** Authentication is enabled, but the client is not logged in. */

@@ -10,6 +10,7 @@ import dev.quorate.change.step.host.PrepareLogDirectory;
 import dev.quorate.change.step.member.MoveDataAside;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -89,7 +90,9 @@ public final class CheckRepairable implements CheckStep {
     }
 
     private Optional<StepState.Blocked> missingTool(Node node) throws InterruptedException {
-        if (!node.status().alive() || !new HostRestoreTools(cluster.tools().binaries()).needsDownload(node)) {
+        if (!node.runtime().owner().allows(OwnerTask.CONTROL)
+                || !node.status().alive()
+                || !new HostRestoreTools(cluster.tools().binaries()).needsDownload(node)) {
             return Optional.empty();
         }
         EtcdVersion version = node.version();

@@ -23,6 +23,9 @@ public enum MemberAccess {
             new EssentialFiles(cluster.clusterDirectory()).require();
         }
         MemberOwner owner = MemberOwner.of(cluster.spec());
+        if (operation.access() != READS) {
+            MemberOwner.require(OwnerTask.CONTROL, cluster.spec());
+        }
         if (operation.access() == CONFIGURES && !owner.allows(OwnerTask.CONFIGURE)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

@@ -11,6 +11,7 @@ import dev.quorate.cluster.node.MemberMove;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeDirectory;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.UnitCredentials;
 import dev.quorate.cluster.start.StartRequirements;
 import dev.quorate.kernel.plan.Step;
@@ -58,7 +59,10 @@ public record SharedHost() implements Isolation {
         if (installed) {
             otherFiles(node.settings()).forEach(file -> queries.addAll(List.of("file", file)));
         }
-        if (installed && node.configuration().form() == ConfigurationForm.YAML_FILE) {
+        // An owner that starts the members also writes this file at each start.
+        if (installed
+                && node.configuration().form() == ConfigurationForm.YAML_FILE
+                && node.runtime().owner().allows(OwnerTask.CONTROL)) {
             queries.addAll(List.of("settings", node.configuration().file()));
         }
         return queries;

@@ -227,19 +227,18 @@ public enum Action {
                     + " resume it only when the most advanced node is the primary"),
     VERIFY_REPAIR(onEither("recover"), "checks that the cluster is healthy"),
     DELETE_K3S_NODE(
-            "delete the node, which removes {members} from etcd; if 'member list' still shows it, or a join fails with 'duplicate node name found', run 'member remove' for it; {loss}",
+            "delete the node, which removes its old member; the server then joins, and registers the node again. If its log still says 'duplicate node name found', run 'member remove {member}'",
             "kubectl delete node {0}"),
-    RESET_K3S(
-            "stop the service on all servers (for RKE2, also run rke2-killall.sh, because its etcd keeps running, and"
-                    + " write rke2 instead of k3s below). On {0}, copy /var/lib/rancher/k3s/server/db to a safe location, and remove the"
-                    + " 'server' setting from /etc/rancher/k3s/config.yaml. {2}Then reset the cluster there, adding the flags that are"
-                    + " only in the unit, such as --data-dir and --node-ip; {loss}",
-            "k3s server --cluster-reset --cluster-reset-restore-path={1} --etcd-s3=false"),
-    START_K3S("start the service on {0} as usual"),
+    STOP_K3S("on {0}, stop the service; workloads keep running", "systemctl stop {1}"),
+    MAKE_SNAPSHOT(
+            plain("snapshot copy {0} {1} --bump-revision {2}").onHosts(),
+            "makes a verified snapshot from {3}, with a raised revision; it changes no data"),
+    CONFIGURE_K3S("on {0}, {1}"),
+    RESET_K3S("on {0}, make that server the only member, with the data of the snapshot; {loss}", "{1}"),
+    START_K3S("on {0}, start the service{2}", "systemctl {3} --no-block {1}"),
     REJOIN_K3S(
-            "on {0}: stop the service (for RKE2, also run rke2-killall.sh), move /var/lib/rancher/k3s/server/db/etcd aside (for RKE2, write rke2"
-                    + " instead of k3s), and start the service with its 'server' setting pointing to a running server;"
-                    + " without that setting, it creates a second cluster"),
+            "on {0}, stop the service and move the files of etcd aside; {loss}",
+            "systemctl stop {1} && mv -T {2} {2}-aside-$(date +%s)"),
     REMOVE_TALOS_MEMBER("remove {members} from etcd; {loss}", "talosctl -n {0} etcd remove-member {1}"),
     COPY_TALOS_DATABASE(
             "copy the data of {members}, and make a checked snapshot of it with 'snapshot copy etcd rescued.db --salvage' before you erase any node; {loss}",

@@ -119,6 +119,7 @@ public record Advice(
     boolean needsAdoption() {
         return target.adoption().isPresent()
                 && action != Action.UPDATE_COPY
+                && action != Action.MAKE_SNAPSHOT
                 && !(action == Action.FENCE && target.isOutdated())
                 && action.command()
                         .filter(command -> command.scope() == AdvisedCommand.Scope.CLUSTER_FILE || !target.connected())

@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  */
 public record MemberContainer(Host host, ContainerDefinition definition, NodeSettings settings) {
 
+    /** Stands for the container's own layer if its engine does not say where that is, as with containerd's image store. */
+    public static final Path UNKNOWN_LAYER = Path.of("/no-volume");
+
     private static final Pattern VERSION =
             Pattern.compile("(?:[^/]*/)*etcd:v?(\\d+\\.\\d+\\.\\d+).*|etcd Version: (\\S+)");
 
@@ -122,7 +125,7 @@ public record MemberContainer(Host host, ContainerDefinition definition, NodeSet
                                 definition
                                         .traits()
                                         .layer()
-                                        .orElse(Path.of("/no-volume"))
+                                        .orElse(UNKNOWN_LAYER)
                                         .toString(),
                                 definition.inside(path).toString())));
     }

@@ -21,20 +21,17 @@ import java.util.regex.Pattern;
  */
 public record OtherEtcd(Owner owner, String evidence, boolean sure, List<String> lines) {
 
+    private static final String BY_HOSTS =
+            "to check that etcd, run 'recover --hosts HOST'; for a context, run 'cluster adopt NAME --hosts HOST --force'";
+
     /** What runs it, and how it is repaired there. */
     public enum Owner {
         KUBEADM(
                 "a Kubernetes static pod",
                 "run 'cluster adopt NAME --hosts NODE --force' to write a cluster file for kubeadm's pods,"
                         + " and use 'kubeadm certs renew' to renew their certificates"),
-        K3S(
-                "k3s",
-                "use the commands of k3s: 'k3s etcd-snapshot' to back up etcd, and 'k3s server"
-                        + " --cluster-reset --cluster-reset-restore-path=FILE' to restore it"),
-        RKE2(
-                "RKE2",
-                "use the commands of RKE2: 'rke2 etcd-snapshot' to back up etcd, and 'rke2 server"
-                        + " --cluster-reset --cluster-reset-restore-path=FILE' to restore it"),
+        K3S("k3s", BY_HOSTS),
+        RKE2("RKE2", BY_HOSTS),
         OPENSHIFT("OpenShift", "use OpenShift's cluster-backup.sh and cluster-restore.sh"),
         CONTAINER(
                 "a container",

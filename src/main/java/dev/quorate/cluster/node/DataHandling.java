@@ -7,6 +7,9 @@ import java.util.Optional;
 /** What is special about the data of the members of a {@link MemberRuntime}. */
 public interface DataHandling {
 
+    /** Refuses if commands on the host cannot see the data of {@code node}, and would take it for missing. */
+    default void requireVisible(Node node) {}
+
     /** Asks the host if the cluster file may not know. */
     default DataOwner dataOwner(Node node) throws InterruptedException {
         return new DataOwner(node.owner(), false);

@@ -22,8 +22,19 @@ public record MemberOwner(String noun, String machine, Issuer issuer, Map<OwnerT
         QUORATE,
         /** kubeadm, on control-plane nodes. Quorate runs it to renew them. */
         KUBEADM,
+        /** k3s or RKE2, which renew them when they start. */
+        RANCHER,
         /** Only the owner, by means that Quorate does not know. */
-        OWNER
+        OWNER;
+
+        /** The name of the client certificate that it keeps beside its CA on each host, without the ending. */
+        public Optional<String> client() {
+            return switch (this) {
+                case KUBEADM -> Optional.of("healthcheck-client");
+                case RANCHER -> Optional.of("client");
+                case QUORATE, OWNER -> Optional.empty();
+            };
+        }
     }
 
     /**

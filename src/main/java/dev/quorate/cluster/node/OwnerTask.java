@@ -30,6 +30,8 @@ public enum OwnerTask {
     DRILL_ON_FILES,
     /** Keeping the member of a cluster of one from starting without its data. */
     GUARD_ONLY_MEMBER,
+    /** Starting and stopping members, and replacing their data. */
+    CONTROL,
     /** Changing the settings with which a member starts. An operation needs it unless it declares less access. */
     CONFIGURE(
             "cluster guard",

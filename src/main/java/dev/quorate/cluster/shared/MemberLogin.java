@@ -95,8 +95,11 @@ public record MemberLogin(ClusterSpec spec, Path directory) {
 
     /** What to tell the operator after the first copy. */
     public String note() {
-        String whose =
-                MemberOwner.of(spec).issuer() == MemberOwner.Issuer.KUBEADM ? "kubeadm's health checks" : "a member";
+        String whose = switch (MemberOwner.of(spec).issuer()) {
+            case KUBEADM -> "kubeadm's health checks";
+            case RANCHER -> "etcd's client";
+            case QUORATE, OWNER -> "a member";
+        };
         return "copied the certificate and key of " + whose + " to " + directory;
     }
 
@@ -151,13 +154,16 @@ public record MemberLogin(ClusterSpec spec, Path directory) {
     /** The CA, the certificate and its key. */
     private static List<Path> paths(ClusterSpec spec, Host host, NodeSpec member) throws InterruptedException {
         ClusterCertificates files = certificates(spec, host, member);
-        ClusterCertificates.Pair ofKubeadm = new ClusterCertificates.Pair(
-                files.authority().resolveSibling("healthcheck-client.crt"),
-                files.authority().resolveSibling("healthcheck-client.key"));
-        ClusterCertificates.Pair own = MemberOwner.of(spec).issuer() == MemberOwner.Issuer.KUBEADM
-                        && host.files().stat(ofKubeadm.key()).isPresent()
-                ? ofKubeadm
-                : files.forLogin(member).orElseThrow();
+        Optional<ClusterCertificates.Pair> client = MemberOwner.of(spec)
+                .issuer()
+                .client()
+                .map(name -> new ClusterCertificates.Pair(
+                        files.authority().resolveSibling(name + ".crt"),
+                        files.authority().resolveSibling(name + ".key")));
+        ClusterCertificates.Pair own =
+                client.isPresent() && host.files().stat(client.get().key()).isPresent()
+                        ? client.get()
+                        : files.forLogin(member).orElseThrow();
         return List.of(files.authority(), own.certificate(), own.key());
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.hosts.HostReply;
+import dev.quorate.cluster.hosts.RancherServer;
 import dev.quorate.cluster.log.RecentErrors;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.ImageScript;
@@ -33,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -85,7 +87,23 @@ record RunProbe(Clock clock, Clock working, MissingDisks missingDisks) {
                 && logs.values().stream().anyMatch(log -> !log.errors().isEmpty())) {
             addHidden(problems, probing);
         }
-        return new RunEvidence(new RunReports(problems, Map.copyOf(discards)), Optional.of(cluster), logs);
+        Map<String, RancherServer> servers =
+                cluster.service().hasRancherServers() ? servers(answering, !endpoints.quorum()) : Map.of();
+        return new RunEvidence(new RunReports(problems, Map.copyOf(discards)), Optional.of(cluster), logs, servers);
+    }
+
+    /** @param ranked whether their copies may be needed */
+    private Map<String, RancherServer> servers(List<NodeLayout> answering, boolean ranked) throws InterruptedException {
+        Map<String, RancherServer> servers = new TreeMap<>();
+        HostAnswers.await(answering, working, TIMEOUT, layout -> {
+                    Optional<RancherServer> server = RancherServer.on(layout.host());
+                    return ranked && server.isPresent()
+                            ? Optional.of(server.get().withRevisions(layout.host()))
+                            : server;
+                })
+                .forEach((name, answer) ->
+                        answer.value().flatMap(server -> server).ifPresent(server -> servers.put(name, server)));
+        return servers;
     }
 
     /** @param discards receives the command that discards the volume of each member, where there is one */
@@ -266,10 +284,11 @@ record RunProbe(Clock clock, Clock working, MissingDisks missingDisks) {
         NodeLayout first = all.getFirst();
         try {
             if (endpoints
-                    .together()
-                    .flatMap(ProbeResult::refusal)
-                    .or(endpoints.serving()::refusal)
-                    .isPresent()) {
+                            .together()
+                            .flatMap(ProbeResult::refusal)
+                            .or(endpoints.serving()::refusal)
+                            .isPresent()
+                    || endpoints.serving().hashes().allRefused()) {
                 return first
                         .runtime()
                         .lifeCycle()

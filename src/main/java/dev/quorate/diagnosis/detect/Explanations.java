@@ -74,7 +74,8 @@ final class Explanations {
 
     private static List<Cause> gateways(ClusterEvidence evidence) {
         return evidence.client().load().unusableGateways().stream()
-                .filter(_ -> evidence.allServe())
+                .filter(_ ->
+                        evidence.allServe() && evidence.site().runs().servers().isEmpty())
                 .map(path -> Cause.fact(Cause.Kind.GATEWAY, path.member(), path.problem()))
                 .toList();
     }

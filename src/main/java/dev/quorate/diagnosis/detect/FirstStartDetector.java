@@ -32,7 +32,7 @@ final class FirstStartDetector {
     static Optional<Problem> neverFormed(ClusterEvidence evidence) {
         List<Cause> causes = List.of(
                 Cause.fact(Cause.Kind.UNSTARTED, "no member uses data of a cluster that has ever had a leader"));
-        return new UnformedCluster(evidence).isIncomplete()
+        return evidence.site().runs().servers().isEmpty() && new UnformedCluster(evidence).isIncomplete()
                 ? Problem.ifAny(ClusterCondition.NEVER_FORMED, causes, FirstStartDetector::repair)
                 : Optional.empty();
     }

@@ -9,6 +9,7 @@ import dev.quorate.diagnosis.evidence.ExpiredCertificate;
 import dev.quorate.diagnosis.evidence.KubeadmNodes;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.repair.RancherAdvice;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
@@ -120,5 +121,17 @@ final class KubernetesDetectors {
 
     private static List<Cause> facts(Cause.Kind kind, List<String> members, String text) {
         return members.stream().map(name -> Cause.fact(kind, name, text)).toList();
+    }
+
+    /** The reset of k3s or RKE2 leaves one member, and the other servers must join it. */
+    static Optional<Problem> resetUnfinished(ClusterEvidence evidence) {
+        return RancherAdvice.of(new Repairs(evidence, List.of()))
+                .flatMap(own -> own.restored().map(restored -> {
+                    List<Cause> causes = new ArrayList<>(
+                            facts(Cause.Kind.HOST_OBSTACLE, List.of(restored), "it was reset to a snapshot"));
+                    causes.addAll(facts(
+                            Cause.Kind.HOST_OBSTACLE, own.leftBehind(restored), "it has not joined since the reset"));
+                    return Problem.of(ClusterCondition.RECOVERING, causes, Repair.of(_ -> own.afterReset(restored)));
+                }));
     }
 }

@@ -17,6 +17,7 @@ final class Ladder {
             // Quorate may work on the hosts, and no recovery is half done.
             KubernetesDetectors::ownerMustAct,
             RecoveryDetectors::unfinished,
+            KubernetesDetectors::resetUnfinished,
             // There is one history.
             firstOf(
                     SplitDetectors::restoredSeparately,

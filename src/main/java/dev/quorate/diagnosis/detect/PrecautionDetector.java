@@ -91,8 +91,7 @@ final class PrecautionDetector {
                 || !allHave(evidence, Setting.AUTO_COMPACTION_RETENTION, "0?[hms]?")
                 || evidence.client().serving().deletion().found().isPresent()
                 || CurrentKeys.fillDatabase(evidence)
-                || owner.filter(found -> found.issuer() == MemberOwner.Issuer.KUBEADM)
-                        .isPresent()) {
+                || owner.filter(found -> found.issuer().client().isPresent()).isPresent()) {
             return Optional.empty();
         }
         String option = Setting.AUTO_COMPACTION_RETENTION.flag()

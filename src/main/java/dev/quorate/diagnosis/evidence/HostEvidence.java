@@ -50,7 +50,8 @@ public record HostEvidence(
         try {
             return withFiles(layout, service, clock);
         } catch (OperatorException e) {
-            if (!e.failure().refusal().sparesVolume() && e.failure().refusal() != Refusal.KUBERNETES_DENIES) {
+            Refusal why = e.failure().refusal();
+            if (!why.sparesVolume() && why != Refusal.KUBERNETES_DENIES && why != Refusal.HIDDEN_LAYER) {
                 throw e;
             }
             return new HostEvidence(
@@ -65,6 +66,7 @@ public record HostEvidence(
 
     private static HostEvidence withFiles(NodeLayout layout, State service, Clock clock) throws InterruptedException {
         Node node = layout.node();
+        node.runtime().data().requireVisible(node);
         Instant asked = clock.instant();
         List<String> lines = room(node, node.dataDirectory());
         Duration ahead = ahead(Instant.ofEpochSecond(Long.parseLong(lines.getFirst())), asked, clock.instant());

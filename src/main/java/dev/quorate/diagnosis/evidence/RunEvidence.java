@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.advice.AdviceTarget;
+import dev.quorate.cluster.hosts.RancherServer;
 import dev.quorate.cluster.log.RecentErrors;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MachineAdvice;
@@ -20,13 +21,22 @@ import java.util.Optional;
  *
  * @param cluster empty if only the endpoints are known
  * @param logs by the name of the member, for those whose log could be read
+ * @param servers by the name of the member, if k3s or RKE2 runs it
  */
-public record RunEvidence(RunReports reports, Optional<ClusterSpec> cluster, Map<String, RecentErrors> logs) {
+public record RunEvidence(
+        RunReports reports,
+        Optional<ClusterSpec> cluster,
+        Map<String, RecentErrors> logs,
+        Map<String, RancherServer> servers) {
 
     public static final RunEvidence NONE = new RunEvidence(RunReports.NONE, Optional.empty());
 
     public RunEvidence(RunReports reports, Optional<ClusterSpec> cluster) {
         this(reports, cluster, Map.of());
+    }
+
+    public RunEvidence(RunReports reports, Optional<ClusterSpec> cluster, Map<String, RecentErrors> logs) {
+        this(reports, cluster, logs, Map.of());
     }
 
     public Optional<RecentErrors> log(MemberEvidence member) {

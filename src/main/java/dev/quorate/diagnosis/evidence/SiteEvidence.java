@@ -45,7 +45,8 @@ public record SiteEvidence(
                 recovery,
                 kubernetes,
                 peers,
-                new RunEvidence(new RunReports(all, runs.reports().discards()), runs.cluster(), runs.logs()),
+                new RunEvidence(
+                        new RunReports(all, runs.reports().discards()), runs.cluster(), runs.logs(), runs.servers()),
                 v2,
                 served);
     }

@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.adoption.Adoption;
 import dev.quorate.adoption.HostAdopter;
+import dev.quorate.adoption.HostInventory;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.advice.AdviceTarget;
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -28,6 +29,7 @@ import dev.quorate.session.StateDirectory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -96,13 +98,14 @@ public record UnknownCluster(
     }
 
     /** Reads what its cluster file would say from its hosts. Nothing is written. */
-    public Adoption find(Values values, ClusterHosts connections) throws InterruptedException {
-        SshSpec ssh = values.get(SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
+    public Adoption find(
+            SshSpec ssh, Optional<String> unit, ClusterHosts connections, Consumer<HostInventory> inventory)
+            throws InterruptedException {
         List<NodeSpec> given = HostAdopter.unnamed(hosts);
         try (ClusterHosts.Hosts open =
                 connections.open(ClusterSpec.of(name, given).withSsh(ssh))) {
             Function<NodeSpec, Host> readOnly = member -> new ReadOnlyHost(open.of(member));
-            return new HostAdopter(readOnly, values.get(UNIT), ssh).examine(name, hosts);
+            return new HostAdopter(readOnly, unit, ssh).examine(name, hosts, inventory);
         }
     }
 
@@ -118,7 +121,7 @@ public record UnknownCluster(
         ClusterSpec found = adoption.spec();
         boolean lacks = found.tls().clients() == TlsMode.MUTUAL
                 && settings.tls().certificate().isEmpty()
-                && MemberOwner.of(found).issuer() != MemberOwner.Issuer.KUBEADM;
+                && MemberOwner.of(found).issuer().client().isEmpty();
         return new UnknownCluster(
                 name, hosts, flags + (lacks ? " --copy-certificate" : ""), "", adoption.uninspected());
     }

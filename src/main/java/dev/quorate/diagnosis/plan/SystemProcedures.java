@@ -19,12 +19,9 @@ import java.util.stream.Collectors;
  * the members, so the operator must confirm it.
  */
 record SystemProcedures(Repairs repairs, List<Member> members) {
-    private static final String MAKE_SNAPSHOT =
-            "Make a snapshot of the copy with 'snapshot copy db/etcd /var/lib/rancher/rescued.db --salvage', because a reset"
-                    + " without a snapshot can leave the members with different data. ";
 
     /** k3s and RKE2 name a member after its node, with a random suffix. */
-    private static final Pattern K3S_NAME = Pattern.compile("([a-z0-9][a-z0-9.-]*)-[0-9a-f]{8}");
+    private static final Pattern K3S_NAME = Pattern.compile("[a-z0-9][a-z0-9.-]*-[0-9a-f]{8}");
 
     /** All three systems use such peer URLs, and so do many other clusters. */
     private static final Pattern PEER_URL =
@@ -53,9 +50,7 @@ record SystemProcedures(Repairs repairs, List<Member> members) {
         List<Advice> all = new ArrayList<>(steps);
         Advice first = guard.apply(all.getFirst());
         all.set(0, first);
-        all.replaceAll(step -> step.action() == Action.RESET_K3S || step.action() == Action.BOOTSTRAP_TALOS
-                ? step.losing(first.loss())
-                : step);
+        all.replaceAll(step -> step.action() == Action.BOOTSTRAP_TALOS ? step.losing(first.loss()) : step);
         all.add(repairs.step(Action.VERIFY_REPAIR));
         return all;
     }
@@ -63,8 +58,7 @@ record SystemProcedures(Repairs repairs, List<Member> members) {
     List<Advice> replacement(List<Member> leaving) {
         List<Advice> steps = new ArrayList<>();
         if (isK3s()) {
-            leaving.forEach(member -> steps.add(repairs.step(Action.DELETE_K3S_NODE, name(member), node(member))));
-            steps.add(rejoin(leaving));
+            steps.addAll(byHosts());
         } else if (mayBeTalos()) {
             String staying = addresses(except(leaving).stream().limit(1).toList());
             leaving.forEach(member ->
@@ -77,7 +71,7 @@ record SystemProcedures(Repairs repairs, List<Member> members) {
     /** Makes a new cluster from the data of {@code survivor}. */
     List<Advice> continuation(Member survivor) {
         if (isK3s()) {
-            return resetK3s(survivor, "/var/lib/rancher/rescued.db", MAKE_SNAPSHOT);
+            return byHosts();
         }
         if (!mayBeTalos()) {
             return List.of();
@@ -92,13 +86,10 @@ record SystemProcedures(Repairs repairs, List<Member> members) {
     List<Advice> restore(RestorableSnapshot source) {
         String file = source.snapshot().file().toString();
         List<Member> first = members.stream().limit(1).toList();
-        if (isK3s() && !source.databaseCopy()) {
-            List<Advice> steps = new ArrayList<>(
-                    List.of(repairs.step(Action.COPY_SNAPSHOT, names(first), file, "/tmp/snapshot.db")));
-            steps.addAll(resetK3s(members.getFirst(), "/tmp/snapshot.db", ""));
-            return steps;
+        if (isK3s()) {
+            return byHosts();
         }
-        if (isK3s() || !mayBeTalos() || source.compressed()) {
+        if (!mayBeTalos() || source.compressed()) {
             return List.of();
         }
         return List.of(
@@ -109,21 +100,12 @@ record SystemProcedures(Repairs repairs, List<Member> members) {
                         ShellCommand.quote(file) + (source.databaseCopy() ? " --recover-skip-hash-check" : "")));
     }
 
-    private List<Advice> resetK3s(Member kept, String snapshot, String preparation) {
-        List<Advice> steps = new ArrayList<>(List.of(
-                repairs.step(Action.RESET_K3S, name(kept), node(kept), snapshot, preparation),
-                repairs.step(Action.START_K3S, name(kept), node(kept))));
-        if (members.size() > 1) {
-            steps.add(rejoin(except(List.of(kept))));
-        }
-        return steps;
-    }
-
-    private Advice rejoin(List<Member> joining) {
-        return repairs.step(
-                Action.REJOIN_K3S,
-                names(joining),
-                joining.stream().map(SystemProcedures::node).collect(Collectors.joining(", ")));
+    /** Their steps depend on settings that only the hosts show. */
+    private List<Advice> byHosts() {
+        return List.of(repairs.step(
+                Action.USE_OTHER_SYSTEM,
+                "do not use etcdutl or 'member add', because these systems manage the members themselves; to see their steps, run 'recover --hosts %s'"
+                        .formatted(addresses(members.subList(0, 1)))));
     }
 
     private Advice reset(List<Member> nodes) {
@@ -148,11 +130,6 @@ record SystemProcedures(Repairs repairs, List<Member> members) {
         return members.stream()
                 .filter(member -> member.started() && !others.contains(member))
                 .toList();
-    }
-
-    /** The patterns admit only characters that need no quotes in a shell. */
-    private static String node(Member member) {
-        return K3S_NAME.matcher(member.name()).replaceFirst("$1");
     }
 
     private static String addresses(List<Member> nodes) {

@@ -7,6 +7,7 @@ import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.diagnosis.plan.Substitutes;
+import dev.quorate.diagnosis.repair.RancherAdvice;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.model.spec.ClusterSpec;
 import java.util.List;
@@ -26,7 +27,10 @@ public record RuntimeCheck(Repairs repairs) {
         }
         UsableHints hints = UsableHints.of(cluster.get());
         Predicate<Advice> refused = step -> refusal(step, hints).isPresent();
-        RepairOptions justified = options.map(option -> option.until(this::givesUpTooMuch))
+        RepairOptions justified = RancherAdvice.of(repairs)
+                .map(own -> own.insteadOf(options))
+                .orElse(options)
+                .map(option -> option.until(this::givesUpTooMuch))
                 .mapSteps(step -> step.isManual() ? step.withArguments(hints::in) : step);
         if (justified.all().isEmpty()) {
             return justified;

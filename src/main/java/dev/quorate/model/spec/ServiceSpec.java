@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.StaticPods;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -48,7 +49,11 @@ public record ServiceSpec(
         /** Docker or Podman. Each member names its container. */
         CONTAINER,
         /** A StatefulSet in Kubernetes. Each member is one of its pods. */
-        STATEFULSET
+        STATEFULSET,
+        /** k3s, which has etcd in its own process. */
+        K3S,
+        /** RKE2, which writes the manifest of a static pod. */
+        RKE2
     }
 
     /**
@@ -97,6 +102,10 @@ public record ServiceSpec(
             DEFAULT.name,
             StaticPods.DIRECTORY.resolve(DEFAULT.name + StaticPods.SUFFIX),
             new Account("root", "root", Optional.empty(), Account.DEFAULT.shell()));
+
+    public static final ServiceSpec K3S = withoutUnit(Manager.K3S, "k3s", Path.of("/dev/null"), STATIC_PODS.account);
+
+    public static final ServiceSpec RKE2 = withoutUnit(Manager.RKE2, "rke2-server", K3S.file, K3S.account);
 
     /** Members as containers. Each of them has a service of its own, which {@link #of} creates. */
     public static final ServiceSpec CONTAINERS = ofContainer(DEFAULT.name, FileAccess.Owner.ROOT, Optional.empty());
@@ -184,6 +193,16 @@ public record ServiceSpec(
         return manager == Manager.CONTAINER;
     }
 
+    /** Whether members belong to k3s or RKE2, which write all their files and manage the member list. */
+    public boolean hasRancherServers() {
+        return manager == Manager.K3S || manager == Manager.RKE2;
+    }
+
+    /** The name of the manager in paths and commands: {@code k3s}. */
+    public String system() {
+        return manager.name().toLowerCase(Locale.ROOT);
+    }
+
     /** See {@link dev.quorate.adapter.etcd.EtcdSettings#route}. */
     public Optional<String> route() {
         return statefulSet.map(StatefulSetSpec::route);
@@ -202,7 +221,7 @@ public record ServiceSpec(
     /** The name by which a host knows the service: {@code etcd.service}, {@code etcd.yaml} for a pod, {@code etcd} for a process. */
     public String unit() {
         return switch (manager) {
-            case SYSTEMD -> name + ".service";
+            case SYSTEMD, K3S, RKE2 -> name + ".service";
             case STATIC_POD -> name + StaticPods.SUFFIX;
             case PROCESS, STATEFULSET -> name;
             case CONTAINER -> container.map(own -> own.id().service()).orElse(name + ".docker");

@@ -1,7 +1,5 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.cluster.state.StateFile;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,6 +10,7 @@ import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.up.ClusterUp;
 import dev.quorate.change.view.DriftView;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.testing.LocalCluster;
@@ -95,7 +94,8 @@ class EmptyStartIT {
             host.files().delete(host.root().resolve("var/lib/quorate-etcd/shared"));
         }
         Files.delete(cluster.known().clusterDirectory().state(StateFile.JOINED).path());
-        Files.delete(cluster.known().clusterDirectory().state(StateFile.IDENTITY).path());
+        Files.delete(
+                cluster.known().clusterDirectory().state(StateFile.IDENTITY).path());
     }
 
     private void assertDoesNotStartEmpty(String... members) throws InterruptedException {

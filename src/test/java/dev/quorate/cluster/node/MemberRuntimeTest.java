@@ -21,6 +21,8 @@ class MemberRuntimeTest {
             case PROCESS -> "manager: process";
             case STATIC_POD -> "manager: static-pod";
             case CONTAINER -> "manager: container";
+            case K3S -> "manager: k3s";
+            case RKE2 -> "manager: rke2";
             case STATEFULSET -> "manager: statefulset, context: prod, namespace: default";
         };
         ClusterDocument file = ClusterDocument.parse(Path.of("cluster.yaml"), """

@@ -77,6 +77,13 @@ public final class TestHosts {
         return new TestHosts("containers " + engine, count, directory);
     }
 
+    /** Three hosts with an imitation of {@code system}, k3s or rke2, whose files are in {@code directory}. */
+    public static TestHosts rancher(String system, String directory) {
+        requireTag();
+        skipUnless("able");
+        return new TestHosts("rancher " + system + " " + directory, 3);
+    }
+
     /** See {@link KubernetesNodes}. */
     static TestHosts kubernetes(int apiServers) {
         requireTag();

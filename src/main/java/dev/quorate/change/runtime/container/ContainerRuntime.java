@@ -7,8 +7,11 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.Services;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.runtime.AbstractRuntime;
 import dev.quorate.change.runtime.ForceFlag;
 import dev.quorate.change.runtime.SshSite;
@@ -235,6 +238,20 @@ public final class ContainerRuntime extends AbstractRuntime {
                     MemberContainer.require(node.host(), container).definition().imageId();
             new Containers(node.host()).extract(container, image, program, free.resolve(program));
             return free;
+        }
+    }
+
+    @Override
+    public void requireVisible(Node node) {
+        if (node.dataDirectory().startsWith(MemberContainer.UNKNOWN_LAYER)) {
+            ContainerName id = containerOf(node);
+            throw new OperatorException(new Failure(
+                    "its data is inside the container %s, on no volume, and %s does not say where"
+                            .formatted(id.name(), id.engine()),
+                    "do not remove the container; start it with '%1$s start %2$s', or copy its data with '%1$s cp'"
+                            .formatted(id.engine(), id.name()),
+                    ExitCode.ERROR,
+                    Refusal.HIDDEN_LAYER));
         }
     }
 }

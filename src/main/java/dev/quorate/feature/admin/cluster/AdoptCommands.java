@@ -354,9 +354,9 @@ public record AdoptCommands(
         return spec.tls().clients() == TlsMode.MUTUAL && (invocation.get(COPY) || needsCopy(spec));
     }
 
-    /** kubeadm gives operators no certificate for etcd. An earlier copy is replaced, because kubeadm may have renewed it. */
+    /** Kubernetes gives operators no certificate for etcd. An earlier copy is replaced, because it may have been renewed. */
     private boolean needsCopy(ClusterSpec spec) {
-        return MemberOwner.of(spec).issuer() == MemberOwner.Issuer.KUBEADM
+        return MemberOwner.of(spec).issuer().client().isPresent()
                 && offered.apply(spec.name())
                         .tls()
                         .certificate()

@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.recover;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adoption.Adoption;
+import dev.quorate.adoption.HostInventory;
 import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -20,6 +21,9 @@ import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.SshSpec;
 import dev.quorate.model.spec.StatefulSetSpec;
 import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
@@ -40,6 +44,7 @@ final class AssessedClusters {
     private final Sessions sessions;
     private final SharedServices shared;
     private final Consumer<Adoption> onFound;
+    private final Consumer<HostInventory> inventory;
 
     /** What is done with the cluster while there is a connection. */
     @FunctionalInterface
@@ -48,11 +53,15 @@ final class AssessedClusters {
     }
 
     AssessedClusters(SharedServices shared) {
-        this(shared, _ -> {});
+        this(shared, _ -> {}, _ -> {});
     }
 
-    /** @param onFound receives what was read from the hosts of a cluster that has no cluster file */
-    AssessedClusters(SharedServices shared, Consumer<Adoption> onFound) {
+    /**
+     * @param onFound receives what was read from the hosts of a cluster that has no cluster file
+     * @param inventory receives every etcd that the first of those hosts has
+     */
+    AssessedClusters(SharedServices shared, Consumer<Adoption> onFound, Consumer<HostInventory> inventory) {
+        this.inventory = inventory;
         this.onFound = onFound;
         this.shared = shared;
         this.sessions = shared.sessions();
@@ -155,9 +164,51 @@ final class AssessedClusters {
                     session,
                     () -> connected(Optional.empty(), () -> unknown(false).with(invocation), work));
         }
-        return invocation.get(UnknownCluster.HOSTS).isEmpty()
-                ? connected(known(invocation), () -> unknown(false).with(invocation), work)
-                : bySsh(invocation, work);
+        if (!invocation.get(UnknownCluster.HOSTS).isEmpty()) {
+            return bySsh(invocation, work);
+        }
+        Optional<KnownCluster> known = known(invocation);
+        Optional<AssessedCluster> renamed =
+                known.isPresent() ? renamed(invocation, known.get().spec()) : Optional.empty();
+        return renamed.isPresent()
+                ? new FoundConnection(shared, forFoundCluster()).with(renamed.get(), work)
+                : connected(known, () -> unknown(false).with(invocation), work);
+    }
+
+    /** k3s and RKE2 rename a member at each reset and each join. Empty if the cluster file still has the names. */
+    private Optional<AssessedCluster> renamed(Invocation invocation, ClusterSpec saved) throws InterruptedException {
+        if (!saved.service().hasRancherServers()) {
+            return Optional.empty();
+        }
+        var unknown = new UnknownCluster(
+                saved.name(), saved.members().stream().map(NodeSpec::sshHost).toList(), " --force", "");
+        Adoption now;
+        try {
+            now = unknown.find(saved.ssh(), Optional.of(saved.service().name()), shared.clusterHosts(), _ -> {});
+        } catch (OperatorException _) {
+            return Optional.empty(); // the diagnosis says what is wrong with the hosts
+        }
+        if (now.spec().members().stream()
+                .allMatch(member -> saved.member(member.name()).isPresent())) {
+            return Optional.empty();
+        }
+        invocation.note(
+                "the members have other names than in the cluster file, so their hosts are asked; afterwards, run: cluster adopt "
+                        + saved.name() + unknown.reach());
+        return Optional.of(found(
+                UnknownCluster.unsaved(now.spec(), shared.stateDirectory()), unknown.asFound(now, forFoundCluster())));
+    }
+
+    private AssessedCluster found(KnownCluster cluster, UnknownCluster unknown) {
+        return new AssessedCluster(
+                unknown.name(),
+                "",
+                Optional.of(cluster),
+                Optional.empty(),
+                Optional.empty(),
+                sessions.current().etcd(),
+                Optional.of(unknown),
+                Optional.empty());
     }
 
     private <T> T bySsh(Invocation invocation, Work<T> work) throws InterruptedException {
@@ -197,7 +248,14 @@ final class AssessedClusters {
                     "specify either the cluster or --hosts");
         }
         UnknownCluster unknown = unknown(true).with(invocation);
-        Adoption adoption = unknown.find(invocation, shared.clusterHosts());
+        Adoption adoption = unknown.find(
+                invocation
+                        .get(UnknownCluster.SSH_USER)
+                        .map(SshSpec.UNSET::withUser)
+                        .orElse(SshSpec.UNSET),
+                invocation.get(UnknownCluster.UNIT),
+                shared.clusterHosts(),
+                inventory);
         if (!adoption.isGuess()) {
             adoption.uninspected().forEach((address, why) -> invocation.note(Adoption.assumed(address, why)));
             onFound.accept(adoption);
@@ -209,15 +267,7 @@ final class AssessedClusters {
         KnownCluster found = recorded.filter(each -> each.record().files().hasUnfinishedOperation())
                 .flatMap(each -> each.file(name).map(file -> copy.of(each.record(), file)))
                 .orElseGet(() -> UnknownCluster.unsaved(adoption.spec().named(name), shared.stateDirectory()));
-        return new AssessedCluster(
-                name,
-                "",
-                Optional.of(found),
-                Optional.empty(),
-                Optional.empty(),
-                sessions.current().etcd(),
-                Optional.of(unknown.named(name).asFound(adoption, choice.connectionTo(name))),
-                Optional.empty());
+        return found(found, unknown.named(name).asFound(adoption, choice.connectionTo(name)));
     }
 
     /** A password of the session or the environment is meant for another cluster, so only that of the command is sent. */

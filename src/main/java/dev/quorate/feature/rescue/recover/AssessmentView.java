@@ -95,7 +95,7 @@ public record AssessmentView(Assessment assessment, boolean repairable) implemen
         member.findings()
                 .ifPresent(found ->
                         fields.put("snapshot_index", found.installation().snapshotIndex()));
-        member.version().ifPresent(version -> fields.put("version", version));
+        version(member).ifPresent(version -> fields.put("version", version));
         return fields.build();
     }
 
@@ -162,7 +162,15 @@ public record AssessmentView(Assessment assessment, boolean repairable) implemen
                         .filter(HostEvidence::knowsFree)
                         .map(host -> Cell.size(host.free()))
                         .orElse(Cell.NONE))
-                .cell(member.version().map(Cell::of).orElse(Cell.NONE));
+                .cell(version(member).map(Cell::of).orElse(Cell.NONE));
+    }
+
+    /** The etcd of k3s or RKE2 shows its release only while it runs. */
+    private Optional<String> version(MemberEvidence member) {
+        boolean builtIn = assessment.evidence().site().runs().servers().containsKey(member.name());
+        return member.version()
+                .filter(_ ->
+                        !builtIn || member.state().flatMap(MemberState::status).isPresent());
     }
 
     /** The revision that the member reports, or else that of a running member which has applied exactly the same log. */

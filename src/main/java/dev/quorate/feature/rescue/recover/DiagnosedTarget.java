@@ -1,7 +1,9 @@
 package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.adoption.Adoption;
+import dev.quorate.adoption.HostInventory;
 import dev.quorate.adoption.RepairAdoption;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
@@ -16,7 +18,10 @@ import dev.quorate.kernel.command.Values;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.ConnectionFlags;
 import dev.quorate.session.passphrase.SudoFlags;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -32,6 +37,9 @@ final class DiagnosedTarget implements RepairTarget {
     /** Empty while the operator's own command finds the cluster. */
     private Optional<String> diagnosis = Optional.empty();
 
+    private boolean mayChoose;
+    private HostInventory inventory = HostInventory.NONE;
+    private final Map<String, DiagnosedTarget> others = new HashMap<>();
     private Optional<Adoption> found = Optional.empty();
     private Optional<String> newName = Optional.empty();
 
@@ -47,35 +55,73 @@ final class DiagnosedTarget implements RepairTarget {
         this.assessments = assessments;
         this.outer = outer;
         this.commands = commands;
+        this.mayChoose = !outer.given(UnknownCluster.UNIT);
     }
 
     @Override
     public Assessment diagnose() throws Exception {
-        found = Optional.empty();
+        if (!mayChoose) {
+            return ofChosen();
+        }
+        mayChoose = false;
+        Assessment first;
+        try {
+            first = ofChosen();
+        } catch (OperatorException e) {
+            return follow(choice().after(e));
+        }
+        Optional<EtcdChoice.Chosen> other = choice().insteadOf(first);
+        return other.isPresent() ? follow(other.get()) : first;
+    }
 
+    private EtcdChoice choice() {
+        return new EtcdChoice(outer, inventory, command -> {
+            var other = new DiagnosedTarget(shared, assessments, outer, commands);
+            other.diagnoseWith(command);
+            others.put(command, other);
+            return other.ofChosen();
+        });
+    }
+
+    private Assessment follow(EtcdChoice.Chosen chosen) {
+        DiagnosedTarget other = Objects.requireNonNull(others.get(chosen.command()));
+        diagnosis = other.diagnosis;
+        found = other.found;
+        newName = other.newName;
+        options = other.options;
+        return chosen.assessment();
+    }
+
+    private Assessment ofChosen() throws Exception {
+        found = Optional.empty();
         Optional<Assessment> result =
                 diagnosis.isPresent() ? commands.as(diagnosis.get(), this::assess) : commands.asOuter(this::assess);
-        return result.isPresent() ? result.get() : diagnose();
+        return result.isPresent() ? result.get() : ofChosen();
     }
 
     /** Empty if the cluster on the hosts turns out to have a cluster file, which the next diagnosis uses. */
     private Optional<Assessment> assess(Invocation invocation) throws Exception {
-        return new AssessedClusters(shared, adoption -> found = Optional.of(adoption)).with(invocation, cluster -> {
-            options = Stream.concat(
-                            ConnectionFlags.ofLine(shared.sessions()).stream(), SudoFlags.given(invocation).stream())
-                    .filter(option -> !option.startsWith(" --context "))
-                    .toList();
-            newName = cluster.unknown().map(UnknownCluster::name);
+        return new AssessedClusters(shared, adoption -> found = Optional.of(adoption), all -> inventory = all)
+                .with(invocation, cluster -> {
+                    options = Stream.concat(
+                                    ConnectionFlags.ofLine(shared.sessions()).stream(),
+                                    SudoFlags.given(invocation).stream())
+                            .filter(option -> !option.startsWith(" --context "))
+                            .toList();
+                    newName = cluster.unknown().map(UnknownCluster::name);
 
-            Optional<KnownCluster> same = found.map(Adoption::spec).flatMap(shared.clusterChoice()::describing);
-            if (same.isEmpty()) {
-                return Optional.of(assessments.apply(invocation).of(cluster));
-            }
-            outer.note("this machine already knows the cluster as %s, so its cluster file is used"
-                    .formatted(same.get().name()));
-            use(same.get().name());
-            return Optional.empty();
-        });
+                    Optional<KnownCluster> same = found.map(Adoption::spec)
+                            .filter(_ -> outer.get(RecoverCommands.REPAIR))
+                            .flatMap(shared.clusterChoice()::describing);
+                    if (same.isEmpty()) {
+                        return Optional.of(
+                                assessments.apply(invocation).of(cluster, invocation.get(RecoverCommands.SNAPSHOT)));
+                    }
+                    outer.note("this machine already knows the cluster as %s, so its cluster file is used"
+                            .formatted(same.get().name()));
+                    use(same.get().name());
+                    return Optional.empty();
+                });
     }
 
     @Override

@@ -34,6 +34,7 @@ record RecoverCommands(
         AssessedClusters clusters,
         Function<Values, Assessments> assessments,
         CommandSpec.Handler repairs,
+        Function<Invocation, RepairTarget> targets,
         EvidenceArchive archive,
         Clock clock)
         implements CommandGroup {
@@ -43,12 +44,12 @@ record RecoverCommands(
             ValueType.of("file", Path::of).completing(CompletionKind.FILE),
             "the archive to write (default: in the current directory, named after the cluster and the time)");
 
-    private static final Flag<Optional<String>> SNAPSHOT = Flag.optional(
+    static final Flag<Optional<String>> SNAPSHOT = Flag.optional(
             "snapshot",
             ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
             "if only the endpoints are known: print the commands that restore each member from this snapshot");
 
-    private static final Flag<Boolean> REPAIR =
+    static final Flag<Boolean> REPAIR =
             Flag.bool("repair", "also carry out the repair, step by step, and ask before each step");
 
     @Override
@@ -114,8 +115,10 @@ record RecoverCommands(
     }
 
     private void assess(Invocation invocation) throws Exception {
-        Assessment assessment = clusters.with(
-                invocation, cluster -> assessments.apply(invocation).of(cluster, invocation.get(SNAPSHOT)));
+        Assessment assessment = invocation.given(UnknownCluster.HOSTS)
+                ? targets.apply(invocation).diagnose()
+                : clusters.with(
+                        invocation, cluster -> assessments.apply(invocation).of(cluster, invocation.get(SNAPSHOT)));
         boolean possible = !assessment.diagnosis().healthy()
                 && !invocation.given(SNAPSHOT)
                 && new NextStep(assessment.diagnosis().options()).exists();

@@ -51,7 +51,14 @@ public record RecoverFeature(
     public List<CommandGroup> commands() {
         AssessedClusters clusters = new AssessedClusters(shared);
         return List.of(
-                new RecoverCommands(clusters, this::assessments, this::repair, archive(), shared.clock()),
+                new RecoverCommands(
+                        clusters,
+                        this::assessments,
+                        this::repair,
+                        invocation ->
+                                new DiagnosedTarget(shared, this::assessments, invocation, inner.apply(invocation)),
+                        archive(),
+                        shared.clock()),
                 new RunbookCommands(new ClusterChoice(shared.stateDirectory(), shared.sessions())),
                 new TimelineCommands(
                         shared.stateDirectory(),

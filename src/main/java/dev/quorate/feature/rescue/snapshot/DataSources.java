@@ -49,6 +49,7 @@ record DataSources(List<DataCopy> copies, List<SnapshotLocations.Found> snapshot
             return invocation.given(WAL)
                     || words.size() > 1
                     || isData(words.getFirst())
+                    || DataOnHost.of(words.getFirst(), backups.locations()).isPresent()
                     || (invocation.get(DamagedCopies.SALVAGE) && isUnusableSnapshot(words.getFirst()));
         }
 
@@ -60,7 +61,11 @@ record DataSources(List<DataCopy> copies, List<SnapshotLocations.Found> snapshot
             for (String word : words.stream().distinct().toList()) {
                 boolean mayBeDatabase =
                         word.equals(words.getFirst()) && (data.isEmpty() || invocation.get(DamagedCopies.SALVAGE));
-                if (data.contains(word)) {
+                Optional<DataOnHost> remote = DataOnHost.of(word, backups.locations());
+                if (remote.isPresent()) {
+                    invocation.note("reading " + word);
+                    copies.add(remote.get().fetch(work));
+                } else if (data.contains(word)) {
                     copies.addAll(member(Path.of(word), work));
                 } else if (mayBeDatabase && isUnusableSnapshot(word)) {
                     copies.add(unusableSnapshot(word, work));

@@ -53,7 +53,7 @@ record DirectoryExport(SharedServices shared) {
             switch (new DamagedCopies(invocation, data, here, work.path()).examine()) {
                 case DamagedCopies.Whole(List<SalvageSource> members) ->
                     export(RankedCopies.of(members, data.snapshots()), work, check, result);
-                case DamagedCopies.Salvaged salvaged -> export(salvaged, check, result);
+                case DamagedCopies.Salvaged salvaged -> export(salvaged, work, check, result);
             }
         }
     }
@@ -75,7 +75,8 @@ record DirectoryExport(SharedServices shared) {
         }
         VerifiedSnapshot made = make(invocation, ranked, work, check);
         long revision = new SnapshotFile(made.file()).currentRevision();
-        SnapshotLocations.Found copy = store(ranked.best(), made, Optional.empty(), result);
+        SnapshotLocations.Found copy = store(
+                ranked.best(), new RaisedRevision(invocation, shared).of(made, work.path()), Optional.empty(), result);
         LogReplay.regained(ranked.best().data(), revision).ifPresent(invocation::note);
         invocation.note(SalvageReport.limitOf(ranked.best().data()));
         invocation.note(ranked.loss());
@@ -83,7 +84,7 @@ record DirectoryExport(SharedServices shared) {
         invocation.print(new StoredSnapshotsView(List.of(copy)));
     }
 
-    private void export(DamagedCopies.Salvaged salvaged, Runnable check, Destination result)
+    private void export(DamagedCopies.Salvaged salvaged, WorkDirectory work, Runnable check, Destination result)
             throws InterruptedException {
         Invocation invocation = result.invocation();
         if (salvaged.snapshot().isEmpty()) {
@@ -91,7 +92,8 @@ record DirectoryExport(SharedServices shared) {
             return;
         }
         check.run();
-        VerifiedSnapshot made = salvaged.snapshot().get();
+        VerifiedSnapshot made =
+                new RaisedRevision(invocation, shared).of(salvaged.snapshot().get(), work.path());
         SnapshotLocations.Found copy = store(salvaged.member(), made, Optional.of(salvaged.report()), result);
 
         invocation.note("the full list is in " + copy.location() + LossList.SUFFIX);

@@ -7,6 +7,8 @@ import dev.quorate.backup.destination.SnapshotLocations;
 import dev.quorate.backup.salvage.OmittedKeys;
 import dev.quorate.backup.snapshot.Retention;
 import dev.quorate.backup.snapshot.SnapshotStorage;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -46,7 +48,7 @@ public record SnapshotDirectoryCommands(
     private static final Argument<String> SOURCE = Argument.required(
             "snapshot",
             ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
-            "FILE, HOST:FILE, rclone:REMOTE:FILE, a continuous backup or a data directory; a directory that ends with /"
+            "FILE, HOST:FILE, rclone:REMOTE:FILE, a continuous backup, or a data directory here or on a host; a directory that ends with /"
                     + " or : means its newest snapshot");
     private static final Argument<List<String>> MORE = Argument.rest(
             "more", ValueTypes.FILE, "with several data directories, the destination is the last argument");
@@ -99,7 +101,7 @@ public record SnapshotDirectoryCommands(
                 .effect(Effect.WRITES)
                 .onProtected(OnProtected.RUNS)
                 .arguments(SOURCE, DESTINATION, MORE)
-                .flags(PointFlags.AT, PointFlags.REVISION, DataSources.WAL, DamagedCopies.SALVAGE)
+                .flags(PointFlags.AT, PointFlags.REVISION, DataSources.WAL, DamagedCopies.SALVAGE, RaisedRevision.BUMP)
                 .flags(OmittedKeys.ALL, OmittedKeys.PREFIX)
                 .longRunning()
                 .runs(this::copyFileOrPoint);
@@ -133,6 +135,13 @@ public record SnapshotDirectoryCommands(
 
         if (new DataSources.Finder(invocation, backups).isRequested(sources)) {
             directories.run(invocation, sources, target);
+        } else if (invocation.given(RaisedRevision.BUMP)
+                && (!OmittedKeys.of(invocation).isEmpty()
+                        || points().isRequested(invocation, invocation.get(SOURCE)))) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--bump-revision is only for a whole snapshot or a data directory",
+                    "make the snapshot first, then copy it with --bump-revision");
         } else if (!OmittedKeys.of(invocation).isEmpty()) {
             new ReducedCopy(backups.locations(), copier).run(invocation, invocation.get(SOURCE), target);
         } else if (points().isRequested(invocation, invocation.get(SOURCE))) {
@@ -163,7 +172,11 @@ public record SnapshotDirectoryCommands(
             return;
         }
         invocation.note("copying " + route);
-        invocation.print(new StoredSnapshotsView(List.of(copier.copy(source, target, invocation::note))));
+        if (invocation.get(RaisedRevision.BUMP) > 0) {
+            new RaisedRevision(invocation, directories.shared()).copy(source, target);
+        } else {
+            invocation.print(new StoredSnapshotsView(List.of(copier.copy(source, target, invocation::note))));
+        }
     }
 
     private void prune(Invocation invocation) throws InterruptedException {

@@ -122,6 +122,8 @@ final class ServiceKeys {
             case PROCESS -> withoutUnit(section, ServiceSpec.PROCESSES, "local processes");
             case STATIC_POD -> withoutUnit(section, ServiceSpec.STATIC_PODS, "static pods");
             case CONTAINER -> withoutUnit(section, ServiceSpec.CONTAINERS, "containers");
+            case K3S -> withoutUnit(section, ServiceSpec.K3S, "run by k3s");
+            case RKE2 -> withoutUnit(section, ServiceSpec.RKE2, "run by RKE2");
             case STATEFULSET ->
                 ServiceSpec.of(ContainerKeys.OF_STATEFULSET.read(section, outer, ContainerKeys.STATEFULSET));
         };

@@ -1,7 +1,5 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.cluster.state.StateFile;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +8,7 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.testing.LocalCluster;
@@ -102,7 +101,11 @@ class LeavingMembersIT {
 
         program().scriptSucceeds("cluster shrink etcd3 lab --yes; cluster up lab --yes");
         assertThat(cluster.state().listed()).hasSize(2);
-        assertThat(cluster.known().clusterDirectory().state(StateFile.OPERATIONS).path()).doesNotExist();
+        assertThat(cluster.known()
+                        .clusterDirectory()
+                        .state(StateFile.OPERATIONS)
+                        .path())
+                .doesNotExist();
     }
 
     @Test

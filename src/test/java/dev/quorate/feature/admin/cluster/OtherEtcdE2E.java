@@ -81,8 +81,8 @@ class OtherEtcdE2E {
                 Arguments.of("etc/kubernetes/manifests/etcd.yaml", POD, "kubeadm certs renew"),
                 Arguments.of("etc/kubernetes/etcd.yaml", POD, "kubeadm certs renew"),
                 Arguments.of("var/log/pods/kube-system_etcd-cp1_1/log", "", "kubeadm certs renew"),
-                Arguments.of("var/lib/rancher/k3s/server/db/etcd/config", "", "k3s server --cluster-reset"),
-                Arguments.of("var/lib/rancher/rke2/agent/pod-manifests/etcd.yaml", POD, "rke2 server --cluster-reset"),
+                Arguments.of("var/lib/rancher/k3s/server/db/etcd/config", "", "recover --hosts HOST"),
+                Arguments.of("var/lib/rancher/rke2/agent/pod-manifests/etcd.yaml", POD, "recover --hosts HOST"),
                 Arguments.of("etc/kubernetes/manifests/etcd-pod.yaml", POD, "cluster-restore.sh"),
                 Arguments.of("etc/systemd/system/etcd.service", UNIT, "the same service"),
                 Arguments.of("etc/systemd/system/store.service", UNIT, "the port 2379"),
@@ -103,14 +103,6 @@ class OtherEtcdE2E {
 
         assertThat(cluster.hosts().disk("etcd1").resolve("usr/local/bin/etcd")).doesNotExist();
         assertThat(cluster.directory().resolve("pki")).doesNotExist();
-    }
-
-    @Test
-    void recoverWithoutAFileNamesThatSystemsOwnWay() throws Exception {
-        put("var/lib/rancher/k3s/server/db/etcd/config", "");
-        cluster.allowSsh();
-
-        assertThat(cluster.refused("recover --hosts " + cluster.address(1))).contains("k3s server --cluster-reset");
     }
 
     @Test

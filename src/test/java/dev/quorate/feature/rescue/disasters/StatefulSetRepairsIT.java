@@ -1,7 +1,5 @@
 package dev.quorate.feature.rescue.disasters;
 
-import dev.quorate.cluster.state.StateFile;
-
 import static dev.quorate.feature.rescue.disasters.StatefulSetScenarios.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.Program;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.cluster.hosts.LocalClusterHosts;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.feature.rescue.disasters.Fault.Kind;
 import dev.quorate.feature.rescue.disasters.Fault.Part;
 import dev.quorate.session.StateDirectory;
@@ -200,7 +199,9 @@ class StatefulSetRepairsIT {
                 .contains("file recovery")
                 .doesNotContain("cluster.yaml");
         succeeds("recover restore %s --yes".formatted(snapshot));
-        assertThat(Lab.clusterIn(home).state(StateFile.SHARED_BASE).path()).content().doesNotContain("file recovery");
+        assertThat(Lab.clusterIn(home).state(StateFile.SHARED_BASE).path())
+                .content()
+                .doesNotContain("file recovery");
         requireKeys(kept);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.hosts.ContainerCluster;
 import dev.quorate.testing.hosts.HostedCluster;
+import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
@@ -152,5 +153,24 @@ class ContainerRepairsE2E {
                     .contains("ready to serve client requests");
             cluster.assertRepaired(cluster.acknowledged());
         }
+    }
+
+    /** With containerd's image store, Docker has no GraphDriver. */
+    @Test
+    void doesNotCallDataErasedThatItCannotSee() throws Exception {
+        var console = new HostedCluster(home, TestHosts.containers("docker", 1), 1);
+        console.allowSsh();
+        console.hosts().run("etcd1", "bash", "-ec", """
+                docker run -d --name store --net host %s /usr/local/bin/etcd --data-dir /data
+                until docker exec store etcdctl put kept yes; do sleep 1; done
+                docker stop store
+                printf '%%s\\n' '#!/bin/bash' 'exec /usr/bin/docker "${@//(json .GraphDriver)/(json nil)}"' >/usr/local/bin/docker
+                chmod +x /usr/local/bin/docker""".formatted(ContainerCluster.IMAGE));
+
+        assertThat(console.console()
+                        .run("recover", "--hosts", console.address(1))
+                        .text())
+                .contains("docker start store")
+                .doesNotContain("erased", "no data");
     }
 }
