@@ -2,21 +2,26 @@ package dev.quorate.backup.snapshot;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.adapter.remote.CommandOutput;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.Sha256;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.session.StateDirectory;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -126,8 +131,24 @@ public record RcloneStorage(Host here, String remote, StateDirectory stateDirect
         if (files().stream().noneMatch(file -> file.name().equals(name))) {
             return Optional.empty();
         }
-        return Optional.of(
-                rclone("hashsum", "sha256", "--download", path(name)).text().split(" ", 2)[0]);
+        // The hashsum of older releases of rclone has neither SHA-256 nor --download.
+        MessageDigest digest = Sha256.digest();
+        var errors = new ByteArrayOutputStream();
+        int status = here.stream(command("cat", path(name)), new CommandOutput() {
+            @Override
+            public void output(byte[] bytes) {
+                digest.update(bytes);
+            }
+
+            @Override
+            public void errors(byte[] bytes) {
+                errors.writeBytes(bytes);
+            }
+        });
+        if (status != 0) {
+            throw failure(status, errors.toString(StandardCharsets.UTF_8));
+        }
+        return Optional.of(HexFormat.of().formatHex(digest.digest()));
     }
 
     @Override
@@ -293,18 +314,22 @@ public record RcloneStorage(Host here, String remote, StateDirectory stateDirect
         return succeeded(attempt(command));
     }
 
-    private CommandResult succeeded(CommandResult result) {
+    private CommandResult succeeded(CommandResult result) throws InterruptedException {
         if (result.succeeded()) {
             return result;
         }
-        String cause = RcloneLog.cause(result.errorText());
-        throw OperatorException.of(
+        if (result.errorText().contains("directory not found")) {
+            requireDecryptable();
+        }
+        throw failure(result.status(), result.errorText());
+    }
+
+    private OperatorException failure(int status, String errors) {
+        String cause = RcloneLog.cause(errors);
+        return OperatorException.of(
                 ExitCode.ERROR,
                 "cannot use %s%s: %s"
-                        .formatted(
-                                PREFIX,
-                                remote,
-                                cause.isEmpty() ? "rclone exited with status " + result.status() : cause),
+                        .formatted(PREFIX, remote, cause.isEmpty() ? "rclone exited with status " + status : cause),
                 "check the storage and the remote's settings: rclone lsf " + ShellCommand.quote(remote));
     }
 
