@@ -54,7 +54,7 @@ final class ConnectFailure {
             return bad(
                     "%s accepted the connection, but the SSH handshake did not finish within %d s"
                             .formatted(hop.place(), late.seconds()),
-                    "check that the program on that port is sshd: ssh -v " + hop.login());
+                    "check that the program on that port is sshd: ssh -v " + hop.sshArguments());
         }
         if (isTimeout(e)) {
             return bad(
@@ -68,6 +68,12 @@ final class ConnectFailure {
                     "check that sshd is running and listening on this port");
         }
         String why = why(e);
+        if (why.contains("during identification exchange")) {
+            return bad(
+                    "%s closed the connection before the SSH handshake".formatted(hop.place()),
+                    "sshd does that for up to 10 minutes after refused logins from this address (PerSourcePenalties), and while it has too many connections (MaxStartups); wait, and test the connection: ssh "
+                            + hop.sshArguments());
+        }
         if (lacksAlgorithm(e)) {
             return bad(
                     "%s and Quorate have no SSH algorithm in common: %s".formatted(hop, why),
@@ -76,7 +82,7 @@ final class ConnectFailure {
         }
         return bad(
                 "cannot open an SSH connection to %s: %s".formatted(hop, why),
-                "to test the connection, run: ssh " + hop.login());
+                "to test the connection, run: ssh " + hop.sshArguments());
     }
 
     /** sshj's message, which may quote the server. */

@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.Optional;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.Buffer;
+import net.schmizz.sshj.common.KeyType;
 import net.schmizz.sshj.signature.Signature;
 import net.schmizz.sshj.userauth.keyprovider.KeyPairWrapper;
 import net.schmizz.sshj.userauth.keyprovider.KeyProvider;
@@ -68,6 +69,9 @@ record KeyFile(Path path, State state, Optional<KeyProvider> provider, String pr
         if (isSecurityKey(path)) {
             return broken(path, "a security key, which needs OpenSSH or the SSH agent");
         }
+        if (hasUnknownType(path)) {
+            return broken(path, "a key of a type that only OpenSSH can use");
+        }
         Finder finder = new Finder(passphrase);
         try {
             KeyProvider file = client.loadKeys(path.toString(), finder);
@@ -86,6 +90,13 @@ record KeyFile(Path path, State state, Optional<KeyProvider> provider, String pr
         return embeddedKey(path)
                 .filter(key -> KeyBlobs.type(key).startsWith("sk-"))
                 .isPresent();
+    }
+
+    static boolean hasUnknownType(Path path) {
+        return !isSecurityKey(path)
+                && embeddedKey(path)
+                        .filter(key -> KeyType.fromString(KeyBlobs.type(key)) == KeyType.UNKNOWN)
+                        .isPresent();
     }
 
     private static KeyFile broken(Path path, String problem) {

@@ -51,6 +51,11 @@ final class LoginAttempt {
             return withOpenSsh(dialog, Optional.empty());
         }
         SSHClient client = contact.client().get();
+        // sshd penalizes each connection on which it has refused a key, even if the next one succeeds.
+        if (LoginMethod.hasKeyForOpenSsh(hop) && hasRecentOpenSsh()) {
+            contact.hangUp();
+            return withOpenSsh(dialog, Optional.empty());
+        }
         var authentication = new Authentication(client, hop, secrets, dialog);
         Failure refusal;
         try {
@@ -69,7 +74,7 @@ final class LoginAttempt {
                     new IOException("the server closed the connection", e),
                     server.limits().connect());
         }
-        if (authentication.hasAsked()) {
+        if (authentication.hasAsked() || !LoginMethod.openSshHasMore(client, hop)) {
             throw refused(refusal, dialog);
         }
         contact.hangUp();
@@ -78,7 +83,11 @@ final class LoginAttempt {
 
     private boolean asksItself(SSHClient client) throws InterruptedException {
         return earlier.refusal(secrets.person()).isEmpty()
-                && !(server.openSsh().filter(OpenSsh::isRecent).isPresent() && LoginMethod.needsOpenSsh(client, hop));
+                && !(hasRecentOpenSsh() && LoginMethod.needsOpenSsh(client, hop));
+    }
+
+    private boolean hasRecentOpenSsh() throws InterruptedException {
+        return server.openSsh().filter(OpenSsh::isRecent).isPresent();
     }
 
     /** @throws OperatorException if the connection was lost for another reason */

@@ -64,6 +64,20 @@ enum LoginMethod {
                 || (offered.contains("gssapi-with-mic") && options.is("gssapiauthentication", "yes") && hasTicket(hop));
     }
 
+    /** Whether the operator has a key in a module, or of a type that only ssh knows. */
+    static boolean hasKeyForOpenSsh(SshHop hop) {
+        return hop.options().enabled("pkcs11provider").isPresent()
+                || hop.identities().stream().anyMatch(KeyFile::hasUnknownType);
+    }
+
+    /** Whether ssh could try anything that the built-in client has not. */
+    static boolean openSshHasMore(SSHClient client, SshHop hop) throws InterruptedException {
+        return needsOpenSsh(client, hop)
+                || hasKeyForOpenSsh(hop)
+                || !hop.options().undecided().isEmpty()
+                || hop.options().allows("pubkeyacceptedalgorithms", "ssh-rsa"); // a signature with SHA-1
+    }
+
     private static boolean hasTicket(SshHop hop) throws InterruptedException {
         try {
             return HelperProgram.run(List.of("klist", "-s"), hop.tokens().environment())

@@ -367,4 +367,21 @@ class SshLoginIT {
     private boolean comesIn(SshSettings settings) throws InterruptedException {
         return connections.host(settings).run(ShellCommand.reads("true")).succeeded();
     }
+
+    /** Since OpenSSH 9.8, each refused connection counts against the address. */
+    @Test
+    void aWrongKeyIsOfferedOnOneConnection() throws Exception {
+        try (OpenSshServer own = OpenSshServer.start(
+                home.resolve("own"), "PasswordAuthentication no", "KbdInteractiveAuthentication no")) {
+            SshSettings settings = login.settings()
+                    .withIdentities(List.of(login.authorized("key", "ed25519", "")))
+                    .withAcceptNew(true)
+                    .withPort(OptionalInt.of(own.port()));
+
+            assertThatThrownBy(() -> comesIn(SshQuestions.nobody(), settings))
+                    .hasMessageContaining("rejected every login method");
+
+            assertThat(own.log()).containsOnlyOnce("authenticating user");
+        }
+    }
 }
