@@ -171,10 +171,10 @@ record RancherAdopter(Function<NodeSpec, Host> hosts, boolean named, SshSpec ssh
                 .min(Comparator.comparing((Found one) ->
                                 found.stream().noneMatch(other -> one.server().hasLeftBehind(other.server())))
                         .thenComparing(one -> one.server().data().isEmpty())
-                        .thenComparing(one -> -found.stream()
+                        .thenComparingLong(one -> -found.stream()
                                 .filter(other -> one.server().listed().stream().anyMatch(other.server()::isAt))
                                 .count())
-                        .thenComparing(one -> -one.server()
+                        .thenComparingLong(one -> -one.server()
                                 .data()
                                 .map(StoredIdentity::revision)
                                 .orElse(0L)))

@@ -163,9 +163,8 @@ class RancherServersIT {
         cluster.run("cluster adopt prod --hosts " + cluster.address(1));
         assertThat(cluster.refused("cluster restart prod --yes")).contains("manages the members");
         on(1, "while head -c 900000 /dev/zero | %s etcd put /registry/second; do :; done 2>&1; true".formatted(system));
-        assertThat(cluster.run("recover --hosts %s --repair --yes".formatted(cluster.address(1)))
-                        .text())
-                .contains("space recover");
+        assertThat(recover(1).output()).contains("out of space", "space recover");
+        cluster.run("space recover --context prod --yes");
         on(1, system + " etcd put /registry/third yes");
     }
 
