@@ -141,7 +141,12 @@ record Change(Operation operation, int steps, Stop stop, Event event, boolean ab
     /** The causes that the operation itself can make true. */
     Set<Cause.Kind> causes() {
         return switch (operation) {
-            case UPGRADE -> Set.of(Cause.Kind.OPERATION_UNFINISHED, Cause.Kind.VERSION, Cause.Kind.SETTING);
+            case UPGRADE -> // the new version has other names for some options
+                Set.of(
+                        Cause.Kind.OPERATION_UNFINISHED,
+                        Cause.Kind.VERSION,
+                        Cause.Kind.SETTING,
+                        Cause.Kind.CONFIGURATION_DIFFERS);
             case SETTINGS, MOVE, TLS_SWITCH ->
                 Set.of(Cause.Kind.OPERATION_UNFINISHED, Cause.Kind.CONFIGURATION_DIFFERS, Cause.Kind.SETTING);
             case NEW_HOST -> Set.of();
