@@ -66,7 +66,7 @@ record RancherAdopter(Function<NodeSpec, Host> hosts, boolean named, SshSpec ssh
 
     /**
      * @param config the text of etcd's configuration file; empty if there is none
-     * @param remembered for a server without data, the hosts of the peer URLs in its settings, its log and its newest copy
+     * @param remembered for a server without data, or alone after a rescue, the hosts of the peer URLs in its settings, its log and its newest copy
      */
     private record Found(NodeSpec reached, RancherServer server, String config, List<String> remembered) {
 
@@ -142,7 +142,7 @@ record RancherAdopter(Function<NodeSpec, Host> hosts, boolean named, SshSpec ssh
     private static Found found(NodeSpec node, Host host, RancherServer server) throws InterruptedException {
         String config = host.files().presentText(configFile(server)).orElse("");
         List<String> remembered = new ArrayList<>();
-        if (server.listed().isEmpty()) {
+        if (server.listed().isEmpty() || (server.listed().size() == 1 && server.wasRescued())) {
             ServiceSpec service = server.settings().service();
             List<String> log =
                     MemberRuntime.of(service).lifeCycle().services(host).logTail(service.unit(), LOG_LINES);
@@ -193,7 +193,7 @@ record RancherAdopter(Function<NodeSpec, Host> hosts, boolean named, SshSpec ssh
         Map<String, FoundMember> members = new TreeMap<>();
         for (Found each : found) {
             Optional<Member> entry = listed.stream().filter(each.server()::isAt).findFirst();
-            if (entry.isPresent() || listed.isEmpty() || newest.hasLeftBehind(each.server())) {
+            if (entry.isPresent() || each.server().listed().isEmpty() || newest.hasLeftBehind(each.server())) {
                 FoundMember member = member(each, entry, version);
                 members.putIfAbsent(member.member().name(), member);
             }

@@ -139,6 +139,12 @@ public record RancherServer(
         return has("db/reset-flag");
     }
 
+    /** Whether it has a snapshot that was made for a reset. */
+    public boolean wasRescued() {
+        return files.keySet().stream()
+                .anyMatch(file -> String.valueOf(file.getFileName()).startsWith("rescued-"));
+    }
+
     /** @param file below its {@link RancherSettings#directory} */
     public boolean has(String file) {
         return changed(file).isPresent();

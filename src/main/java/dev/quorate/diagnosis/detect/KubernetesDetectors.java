@@ -126,12 +126,13 @@ final class KubernetesDetectors {
     /** The reset of k3s or RKE2 leaves one member, and the other servers must join it. */
     static Optional<Problem> resetUnfinished(ClusterEvidence evidence) {
         return RancherAdvice.of(new Repairs(evidence, List.of()))
-                .flatMap(own -> own.restored().map(restored -> {
-                    List<Cause> causes = new ArrayList<>(
-                            facts(Cause.Kind.HOST_OBSTACLE, List.of(restored), "it was reset to a snapshot"));
-                    causes.addAll(facts(
-                            Cause.Kind.HOST_OBSTACLE, own.leftBehind(restored), "it has not joined since the reset"));
-                    return Problem.of(ClusterCondition.RECOVERING, causes, Repair.of(_ -> own.afterReset(restored)));
-                }));
+                .flatMap(own -> own.restored()
+                        .map(restored -> Problem.of(
+                                ClusterCondition.RECOVERING,
+                                facts(
+                                        Cause.Kind.REMOVED_MEMBER,
+                                        own.leftBehind(restored),
+                                        "it has not joined the cluster of " + restored),
+                                Repair.of(_ -> own.afterReset(restored)))));
     }
 }

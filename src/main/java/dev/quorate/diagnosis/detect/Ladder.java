@@ -47,6 +47,7 @@ final class Ladder {
             withoutQuorum(
                     AccessDetectors::notPermitted,
                     QuorumDetectors::hostsUnknown,
+                    LostDataDetectors::hiddenInContainer,
                     QuorumDetectors::notCreated,
                     FirstStartDetector::neverFormed,
                     SplitDetectors::restoredWithOtherIds,

@@ -1,5 +1,7 @@
 package dev.quorate.diagnosis.detect;
 
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.AdviceText;
@@ -18,7 +20,9 @@ import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.health.SizeLog;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Detectors for a cluster without a quorum whose recovery may lose writes. */
@@ -90,6 +94,17 @@ final class LostDataDetectors {
                     List.of(new Cause(Cause.Kind.MEMBER_AHEAD, best.name(), true, text)),
                     repairs -> repairs.rebuild().keep(best));
         });
+    }
+
+    /** Data that is out of sight may be the only copy, and a start shows what it has. */
+    static Optional<Problem> hiddenInContainer(ClusterEvidence evidence) {
+        Map<String, String> remedies = new LinkedHashMap<>();
+        evidence.members().stream()
+                .filter(member -> member.isUnread(Refusal.HIDDEN_LAYER) && !member.hasProcess())
+                .forEach(member -> remedies.put(
+                        member.name(), member.unread().flatMap(Failure::remedy).orElse("")));
+        return Problem.when(
+                !remedies.isEmpty(), ClusterCondition.UNREADABLE, Repair.each(Action.REMOVE_OBSTACLE, remedies));
     }
 
     /** What is lost depends on the data of all members, so nothing is given up before it is known. */

@@ -134,7 +134,12 @@ public record EvidenceObservations(ClusterEvidence evidence) {
             Failure why = host.unread().get();
             return withoutHost(subject -> why.refusal().sparesVolume()
                     ? Observation.skipped(subject, name, why.what())
-                    : Observation.unknown(subject, name, "no temporary pod can run"));
+                    : Observation.unknown(
+                            subject,
+                            name,
+                            why.refusal() == Refusal.HIDDEN_LAYER
+                                    ? "its files are out of sight"
+                                    : "no temporary pod can run"));
         }
         String unread = evidence.readings().hosts().files().stream()
                 .filter(reply -> reply.member().equals(name))

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -242,20 +243,33 @@ public record RancherAdvice(Repairs repairs, ClusterSpec cluster, Map<String, Ra
                         + what);
     }
 
-    /** The server that was restored, if it has not been started since, or has left others behind. */
+    /** The server that was reset and not started since, or else one that others still have to join. */
     public Optional<String> restored() {
-        return servers.entrySet().stream()
-                .filter(each -> each.getValue().awaitsStart()
-                        || !leftBehind(each.getKey()).isEmpty())
-                .map(Map.Entry::getKey)
-                .findFirst();
+        return servers.keySet().stream()
+                .filter(name -> server(name).orElseThrow().awaitsStart()
+                        || !leftBehind(name).isEmpty())
+                .max(Comparator.comparing(
+                                (String name) -> server(name).orElseThrow().awaitsStart())
+                        .thenComparingLong(name -> server(name)
+                                .orElseThrow()
+                                .data()
+                                .map(StoredIdentity::revision)
+                                .orElse(0L)));
     }
 
+    /** Those that its reset has dropped, and those without data that no server lists. */
     public List<String> leftBehind(String restored) {
-        return servers.keySet().stream()
-                .filter(name -> server(restored)
-                        .orElseThrow()
-                        .hasLeftBehind(server(name).orElseThrow()))
+        RancherServer own = server(restored).orElseThrow();
+        boolean leads = own.data().isPresent()
+                && (own.wasRescued()
+                        || repairs.evidence().names(MemberCondition.SERVES).contains(restored));
+        Predicate<RancherServer> unlisted = other -> other.data().isEmpty()
+                && servers.values().stream()
+                        .flatMap(each -> each.listed().stream())
+                        .noneMatch(other::isAt);
+        return servers.entrySet().stream()
+                .filter(each -> own.hasLeftBehind(each.getValue()) || (leads && unlisted.test(each.getValue())))
+                .map(Map.Entry::getKey)
                 .toList();
     }
 
