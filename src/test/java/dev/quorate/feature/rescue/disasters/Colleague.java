@@ -68,7 +68,9 @@ final class Colleague {
     void takeOver() throws IOException, InterruptedException {
         lab.transcript().add("a colleague takes over");
         KnownCluster found = lab.known();
-        if (Files.exists(cluster.pki().resolve("client.crt"))) {
+        // A CA that has reached no member is given to no client either.
+        if (Files.exists(cluster.pki().resolve("client.crt"))
+                && Files.exists(lab.site().root("etcd1").resolve("etc/etcd/pki/ca.crt"))) {
             Path issued = lab.home().resolve("issued");
             copy(cluster.pki(), issued);
             setCertificatesOfApplications(lab.home(), issued);

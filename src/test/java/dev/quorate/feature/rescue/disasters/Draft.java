@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Rule 11: an edit that nobody has applied reaches neither a member nor the shared record, and stays in the file.
@@ -33,7 +36,8 @@ record Draft(Lab lab, Map<String, String> edits) {
             case 2 -> Map.entry(section, section + "  mistyped: true\n");
             default -> Map.entry(section, section + "  [unclosed\n");
         };
-        var draft = new Draft(lab, Map.ofEntries(other, Map.entry(OPTION, OPTION + ", max-request-bytes: " + LIMIT)));
+        var draft = new Draft(
+                lab, Map.ofEntries(other, Map.entry(OPTION, withOption(text, "max-request-bytes: " + LIMIT))));
         for (var edit : draft.edits.entrySet()) {
             assertThat(text).contains(edit.getKey());
             text = text.replace(edit.getKey(), edit.getValue());
@@ -41,6 +45,12 @@ record Draft(Lab lab, Map<String, String> edits) {
         lab.transcript().add("an unapplied edit:\n" + text);
         Files.writeString(file(lab), text);
         return draft;
+    }
+
+    /** What replaces the first option of {@code text} to add {@code option}, in flow or in block style. */
+    static String withOption(String text, String option) {
+        Matcher block = Pattern.compile("\n +(?=" + OPTION + ")").matcher(text);
+        return OPTION + (block.find() ? block.group() : ", ") + option;
     }
 
     private static Path file(Lab lab) {
@@ -65,7 +75,7 @@ record Draft(Lab lab, Map<String, String> edits) {
         for (Path file : Installations.filesIn(root, places)) {
             boolean applied = file.startsWith(root.resolve("usr"))
                     ? Files.mismatch(file, EtcdBinaries.etcd(EtcdBinaries.V3_7)) < 0
-                    : Files.readString(file).contains(LIMIT);
+                    : Files.readString(file, StandardCharsets.ISO_8859_1).contains(LIMIT);
             Rules.require(11, !applied, "the edit has reached " + file);
         }
     }

@@ -137,8 +137,8 @@ final class Halfway {
             case SETTINGS ->
                 before.replace(
                         "bcrypt-cost: 4",
-                        "bcrypt-cost: 4, "
-                                + (before.contains("snapshot-count") ? "max-wals: 7" : "snapshot-count: 5000"));
+                        Draft.withOption(
+                                before, before.contains("snapshot-count") ? "max-wals: 7" : "snapshot-count: 5000"));
             case MOVE -> before.replace("configuration:\n", "configuration:\n  ports: {peer: 2390}\n");
             case TLS_SWITCH -> before.replace(PLAIN, "tls: {clients: mutual, peers: mutual}");
             case UPGRADE, RENEWAL, ROTATION, GROW, SHRINK, RESTORE, NEW_HOST -> before;

@@ -114,7 +114,7 @@ final class Team implements Lab.Hints {
         if (hint.matches("(?s).*cluster adopt( lab)? --update.*") && !line.startsWith(UPDATE)) {
             updateCopy();
         } else if (hint.contains("pki import") && present != Person.BUILDER && !line.startsWith("pki import")) {
-            require("pki import %1$s/ca.crt %1$s/ca.key".formatted(buildersPki()));
+            require("pki import %1$s/ca.crt %1$s/ca.key --cluster lab".formatted(buildersPki()));
         } else if (hint.contains("pki renew --all --new-key") && !line.contains("--new-key")) {
             require("pki renew --all --new-key --yes");
         } else {
