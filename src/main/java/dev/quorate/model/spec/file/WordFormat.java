@@ -56,7 +56,10 @@ record WordFormat<T>(Function<String, Optional<T>> parser, String expected, Func
 
     WordFormat<Optional<T>> optional() {
         return new WordFormat<>(
-                word -> parser.apply(word).map(Optional::of),
+                word -> {
+                    Optional<T> value = parser.apply(word);
+                    return value.isPresent() ? Optional.of(value) : Optional.empty();
+                },
                 expected,
                 value -> value.map(printer).orElse(""));
     }
