@@ -19,21 +19,20 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
     <spring-boot.version>4.2.1</spring-boot.version>
-    <spring-shell.version>4.0.3</spring-shell.version>
+    <spring-shell.version>4.0.4</spring-shell.version>
     <jline.version>4.7.1</jline.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <vertx.version>5.1.2</vertx.version>
+    <vertx.version>5.2.4</vertx.version>
     <grpc.version>1.86.0</grpc.version>
     <netty.version>4.2.22.Final</netty.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
-    <!-- Of the code generator; the library of the same version comes with Spring Boot. -->
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <sshj.version>0.41.2</sshj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jackson.version>2.23.1</jackson.version>
     <guava.version>33.8.0-jre</guava.version>
     <archunit.version>1.5.1</archunit.version>
-    <error-prone.version>2.53.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <error-prone.off>-Xep:MissingSummary:OFF -Xep:DefaultCharset:OFF -Xep:OperatorPrecedence:OFF -Xep:InvalidInlineTag:OFF -Xep:InvalidBlockTag:OFF -Xep:EmptyBlockTag:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:JavaLangClash:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF -Xep:EffectivelyPrivate:OFF -Xep:ImmutableEnumChecker:OFF -Xep:AddressSelection:OFF</error-prone.off>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -71,6 +70,13 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-bom</artifactId>
+        <version>${protobuf.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -280,7 +286,7 @@
     <dependency>
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
-      <version>2.20.0</version>
+      <version>2.22.0</version>
     </dependency>
     <dependency>
       <groupId>io.github.java-diff-utils</groupId>
@@ -371,23 +377,8 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>rules</id>
@@ -397,11 +388,11 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Maven needs JDK 17 or newer for itself; the program is compiled and tested with JDK 25.</message>
+                  <version>[25,)</version>
+                  <message>Set JAVA_HOME to a JDK 25, or use scripts/build, which finds or downloads one.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireUpperBoundDeps/>
                 <bannedDependencies>
@@ -426,17 +417,17 @@
         <!-- Stubs of what jetcd's lack, from src/main/protobuf. -->
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>3.10.3</version>
+        <version>5.1.14</version>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
-          <binaryMavenPlugins>
-            <binaryMavenPlugin>
+          <protoc>${protobuf.version}</protoc>
+          <plugins>
+            <plugin kind="binary-maven">
               <groupId>io.grpc</groupId>
               <artifactId>protoc-gen-grpc-java</artifactId>
               <version>${grpc.version}</version>
               <options>@generated=omit</options>
-            </binaryMavenPlugin>
-          </binaryMavenPlugins>
+            </plugin>
+          </plugins>
         </configuration>
         <executions>
           <execution>
@@ -452,7 +443,8 @@
         <version>3.16.0</version>
         <configuration>
           <compilerArgs>
-            <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic,-requires-transitive-automatic</arg>
+            <!-- The code that protoc generates falls through. Error Prone checks ours for that. -->
+            <arg>-Xlint:all,-fallthrough,-processing,-serial,-classfile,-requires-automatic,-requires-transitive-automatic</arg>
             <arg>-Werror</arg>
             <arg>-J-XX:TieredStopAtLevel=${compiler.tier}</arg>
             <arg>-J-XX:+UseSerialGC</arg>
@@ -470,7 +462,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>@src/test/jvm.options</argLine>
           <skipTests>${skipUnitTests}</skipTests>
@@ -485,7 +477,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- Each process has ports and real hosts of its own, see TestPorts and TestHosts. -->
           <forkCount>${forks}</forkCount>
@@ -579,7 +571,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>commit-of-the-sources</id>
@@ -621,7 +613,7 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
+            <version>2.9.3</version>
             <configuration>
               <projectType>application</projectType>
               <includeProvidedScope>false</includeProvidedScope>
@@ -634,7 +626,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
-            <version>3.8.1</version>
+            <version>3.11.0</version>
             <configuration>
               <includeScope>runtime</includeScope>
               <includes>**/*LICENSE*,**/*NOTICE*,META-INF/license.txt,META-INF/notice.txt</includes>
@@ -712,24 +704,10 @@
               </execution>
             </executions>
           </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- The formatter reads sources with the compiler Maven itself runs on: an older one cannot read ours. -->
-      <id>format</id>
-      <activation>
-        <jdk>[25,)</jdk>
-        <property>
-          <name>!fast</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.12.0</version>
             <configuration>
               <java>
                 <palantirJavaFormat>

@@ -58,11 +58,11 @@ END
 # Puts a Maven that runs on the JDK $1 on PATH. If there is none, or it is too old for pom.xml, one is unpacked into the cache.
 need_maven() {
     case $(JAVA_HOME=$1 mvn -B --version 2>/dev/null) in
-    *"Apache Maven 3."[0-7].*) ;;
+    *"Apache Maven 3."[0-9].*) ;;
     *"Apache Maven "*) return 0 ;;
     esac
     maven=$("$root/scripts/lib/fetch-maven") || {
-        echo "Maven could not be downloaded: check https_proxy, or install Maven 3.8 or newer" >&2
+        echo "Maven could not be downloaded: check https_proxy, or install Maven 3.10 or newer" >&2
         return 1
     }
     PATH=$maven:$PATH

@@ -38,7 +38,7 @@ class FreshMachineE2E {
         assertThat(result.output()).isEqualTo("OK\na\nb\n");
         assertThat(result.error())
                 .containsPattern("No JDK 25 found: unpacking openjdk-25\\S+ openjdk-25\\S+ \\(\\d+ MB\\) into ")
-                .containsPattern("No Maven 3.8 or newer found: unpacking Maven \\S+ \\(\\d+ MB\\) into ")
+                .containsPattern("No Maven 3.10 or newer found: unpacking Maven \\S+ \\(\\d+ MB\\) into ")
                 .containsPattern("No etcd found: unpacked etcd 3\\.")
                 .contains("sandbox up: done")
                 .doesNotContain("No runtime could be made");

@@ -65,7 +65,7 @@ class RunMavenTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3.6.3, true", "3.8.7, false", "3.10.0, false"})
+    @CsvSource({"3.6.3, true", "3.9.16, true", "3.10.0, false"})
     void replacesAMavenThatIsTooOld(String version, boolean replaced) throws Exception {
         machine.script("bin/mvn", "echo Apache Maven " + version);
         machine.script("scripts/lib/fetch-maven", "echo /fetched");
