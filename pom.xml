@@ -33,7 +33,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <archunit.version>1.5.1</archunit.version>
     <error-prone.version>2.54.0</error-prone.version>
-    <error-prone.off>-Xep:MissingSummary:OFF -Xep:DefaultCharset:OFF -Xep:OperatorPrecedence:OFF -Xep:InvalidInlineTag:OFF -Xep:InvalidBlockTag:OFF -Xep:EmptyBlockTag:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:JavaLangClash:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF -Xep:EffectivelyPrivate:OFF -Xep:ImmutableEnumChecker:OFF -Xep:AddressSelection:OFF</error-prone.off>
+    <error-prone.off>-Xep:MissingSummary:OFF -Xep:DefaultCharset:OFF -Xep:OperatorPrecedence:OFF -Xep:InvalidInlineTag:OFF -Xep:InvalidBlockTag:OFF -Xep:EmptyBlockTag:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:JavaLangClash:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF -Xep:EffectivelyPrivate:OFF -Xep:ImmutableEnumChecker:OFF -Xep:AddressSelection:OFF -Xep:MixedMutabilityReturnType:OFF</error-prone.off>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>

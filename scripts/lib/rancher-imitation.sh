@@ -4,7 +4,8 @@
 set -euo pipefail
 # shellcheck source=/dev/null
 . /opt/rancher/host
-readonly system=${system:?} address=${address:?} settings=/etc/rancher/$system/config.yaml node=$HOSTNAME
+readonly system=${system:?} address=${address:?}
+readonly settings=/etc/rancher/$system/config.yaml node=$HOSTNAME
 
 fatal() { echo "time=\"$(date -Is)\" level=fatal msg=\"$*\"" >&2 && exit 1; }
 setting() { cat "$settings" "$settings.d"/*.yaml 2>/dev/null | sed -n "s/^$1: *//p" | tail -n 1 || true; }
