@@ -29,6 +29,7 @@
     <protobuf.version>4.37.1</protobuf.version>
     <sshj.version>0.41.2</sshj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <!-- Jackson 3 cannot read the YAML escapes \L and \P, which exported keys and files of other tools can contain. -->
     <jackson.version>2.23.1</jackson.version>
     <guava.version>33.8.0-jre</guava.version>
     <archunit.version>1.5.1</archunit.version>
@@ -296,8 +297,8 @@
     <dependency>
       <!-- Reads zstd without a native library. -->
       <groupId>io.airlift</groupId>
-      <artifactId>aircompressor</artifactId>
-      <version>2.0.3</version>
+      <artifactId>aircompressor-v3</artifactId>
+      <version>3.18</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -545,6 +546,7 @@
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>**/module-info.class</exclude>
                     <exclude>**/*.proto</exclude>
+                    <exclude>aircompressor/**</exclude>
                   </excludes>
                 </filter>
               </filters>

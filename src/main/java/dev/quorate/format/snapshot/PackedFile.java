@@ -7,7 +7,7 @@ import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.kernel.output.ByteSize;
-import io.airlift.compress.zstd.ZstdInputStream;
+import io.airlift.compress.v3.zstd.ZstdJavaInputStream;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -59,7 +59,7 @@ final class PackedFile {
         try (InputStream file = new BufferedInputStream(Files.newInputStream(packed.path()), BUFFER_BYTES)) {
             switch (format) {
                 case GZIP -> readCompressed(new GZIPInputStream(file, BUFFER_BYTES), reader);
-                case ZSTD -> readCompressed(new ZstdInputStream(file), reader);
+                case ZSTD -> readCompressed(new ZstdJavaInputStream(file), reader);
                 case TAR -> readTar(file, reader);
                 case ZIP -> readZip(reader);
             }
