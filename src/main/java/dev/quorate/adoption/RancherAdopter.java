@@ -7,6 +7,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.binary.EtcdBinaries;
 import dev.quorate.cluster.hosts.RancherServer;
@@ -115,7 +116,9 @@ record RancherAdopter(Function<NodeSpec, Host> hosts, boolean named, SshSpec ssh
                     ExitCode.INVALID_INPUT,
                     "the server on %s has no data and no snapshot, and nothing there names another server"
                             .formatted(first.reached().address()),
-                    "specify another server with --hosts, and do not start this one, because it would create a new cluster; if it was the only one, copy a snapshot into its snapshot directory, and run this command again");
+                    Hint.fix(
+                                    "specify another server with --hosts, and do not start this one, because it would create a new cluster; if it was the only one, copy a snapshot into its snapshot directory")
+                            .thenRepeat());
         }
         return Optional.of(adoption(name, found, login, failures));
     }
@@ -198,19 +201,7 @@ record RancherAdopter(Function<NodeSpec, Host> hosts, boolean named, SshSpec ssh
                 members.putIfAbsent(member.member().name(), member);
             }
         }
-        List<NodeSpec> unread = Adopter.nodes(
-                listed.stream()
-                        .filter(Member::started)
-                        .filter(member ->
-                                found.stream().noneMatch(each -> each.server().isAt(member)))
-                        .toList(),
-                Map.of());
-        if (listed.isEmpty()) { // then the hosts that were remembered are all that is known of the others
-
-            unread = failures.keySet().stream()
-                    .map(address -> NodeSpec.of(address.replace(':', '-'), address))
-                    .toList();
-        }
+        List<NodeSpec> unread = unread(listed, found, failures.keySet());
         Map<String, Failure> reasons = new TreeMap<>();
         unread.forEach(node -> reasons.put(
                 node.address(),
@@ -222,7 +213,28 @@ record RancherAdopter(Function<NodeSpec, Host> hosts, boolean named, SshSpec ssh
                                         + newest.settings().service().system()))));
         ClusterSpec derived = Adoption.of(name, List.copyOf(members.values()), version, ssh.overlaidBy(login))
                 .spec();
-        ClusterSpec spec = derived.withService(newest.settings().service())
+        ClusterSpec spec = asServers(derived, newest, version);
+        return HostAdopter.sorted(new Adoption(spec, List.of(), true).withUnread(unread, reasons), login);
+    }
+
+    /** Without a member list, the hosts that were remembered are all that is known of the others. */
+    private static List<NodeSpec> unread(List<Member> listed, List<Found> found, Set<String> failed) {
+        if (listed.isEmpty()) {
+            return failed.stream()
+                    .map(address -> NodeSpec.of(address.replace(':', '-'), address))
+                    .toList();
+        }
+        return Adopter.nodes(
+                listed.stream()
+                        .filter(Member::started)
+                        .filter(member ->
+                                found.stream().noneMatch(each -> each.server().isAt(member)))
+                        .toList(),
+                Map.of());
+    }
+
+    private static ClusterSpec asServers(ClusterSpec derived, RancherServer newest, EtcdVersion version) {
+        return derived.withService(newest.settings().service())
                 .withEtcd(EtcdSpec.DEFAULT.withVersion(version).withSource(new EtcdSpec.Source.Present()))
                 .withConfiguration(derived.configuration()
                         .withFiles(configFile(newest), derived.configuration().dataDirectory()))
@@ -230,7 +242,6 @@ record RancherAdopter(Function<NodeSpec, Host> hosts, boolean named, SshSpec ssh
                         .map(member -> member.withOverrides(MemberOverrides.NONE.withOptions(
                                 member.overrides().options(), member.overrides().unset())))
                         .toList());
-        return HostAdopter.sorted(new Adoption(spec, List.of(), true).withUnread(unread, reasons), login);
     }
 
     /** @param entry of its host in the member list, whose name it keeps until it has joined again */

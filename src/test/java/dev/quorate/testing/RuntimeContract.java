@@ -95,7 +95,8 @@ public record RuntimeContract(NodeLayout layout) {
                 .isEqualTo(owner.allows(OwnerTask.CONFIGURE));
         assertThat(runtime.settings().join(layout, ""))
                 .isNotEmpty()
-                .allSatisfy(join -> assertThat(join.step().apply(layout)).isPresent());
+                .allSatisfy(join ->
+                        assertThat(join.step().apply(layout).isPresent()).isEqualTo(owner.allows(OwnerTask.CONTROL)));
         assertThat(runtime.lifeCycle().forcedStart(layout.node()).isPresent())
                 .isEqualTo(owner.allows(OwnerTask.FORCE_IN_PLACE));
         assertThat(runtime.lifeCycle()

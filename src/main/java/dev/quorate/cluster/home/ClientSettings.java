@@ -81,7 +81,7 @@ public final class ClientSettings {
     private static EtcdSettings ofColleague(ClusterSpec spec, ClusterDirectory directory, SavedConnection wayIn) {
         Optional<EtcdSettings> saved = wayIn.to(spec.name());
         boolean hasFiles = saved.flatMap(settings -> settings.tls().caCertificate())
-                .filter(file -> Files.exists(file) && !directory.hasScratchCopyOf(file))
+                .filter(file -> Files.exists(file) && !ScratchCopy.replaces(directory, file))
                 .isPresent();
         EtcdSettings.Tls tls = hasFiles || !Files.exists(directory.memberAuthority())
                 ? wayIn.require(spec.name()).tls()

@@ -5,7 +5,6 @@ import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.file.ClusterFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Comparator;
@@ -28,18 +27,13 @@ public record ClusterDirectory(Path directory, Path copies) {
         return !copies.equals(directory);
     }
 
-    boolean hasScratchCopyOf(Path file) {
-        return isScratch() && file.startsWith(directory) && Files.exists(copies.resolve(directory.relativize(file)));
-    }
-
     /** The name of the cluster. */
     public String name() {
         return String.valueOf(directory.getFileName());
     }
 
     public Path file() {
-        Path saved = directory.resolve(ClusterFile.NAME);
-        return isScratch() && !Files.exists(saved) ? copies.resolve(ClusterFile.NAME) : saved;
+        return isScratch() ? ScratchCopy.clusterFile(this) : directory.resolve(ClusterFile.NAME);
     }
 
     public Path pki() {

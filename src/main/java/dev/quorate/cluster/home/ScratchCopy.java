@@ -5,6 +5,7 @@ import dev.quorate.cluster.state.JournalFile;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.model.spec.file.ClusterFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,19 @@ public record ScratchCopy(ClusterDirectory original, Path scratch) {
         return CURRENT.isBound() && CURRENT.get().original.directory().equals(directory)
                 ? CURRENT.get().scratch
                 : directory;
+    }
+
+    /** The saved cluster file, or the scratch one if there is none yet. */
+    static Path clusterFile(ClusterDirectory cluster) {
+        Path saved = cluster.directory().resolve(ClusterFile.NAME);
+        return Files.exists(saved) ? saved : cluster.copies().resolve(ClusterFile.NAME);
+    }
+
+    /** Whether a scratch file stands in for {@code file}. */
+    static boolean replaces(ClusterDirectory cluster, Path file) {
+        return cluster.isScratch()
+                && file.startsWith(cluster.directory())
+                && Files.exists(cluster.copies().resolve(cluster.directory().relativize(file)));
     }
 
     /** Fills the scratch directory with the present files. Their times are kept, because records are compared by them. */

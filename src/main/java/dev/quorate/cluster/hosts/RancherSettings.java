@@ -85,15 +85,7 @@ public record RancherSettings(
         UnitFile unit =
                 UnitFile.parse(host.output(ShellCommand.reads("systemctl", "cat", "--no-pager", service.unit())));
         String inUnit = "the unit " + service.unit();
-        List<Source> sources = new ArrayList<>();
-        sources.add(variables(
-                inUnit,
-                unit.environment().entrySet().stream().map(Object::toString).collect(Collectors.joining("\n"))));
-        for (Path written : unit.environmentFiles()) {
-            Path file = Path.of(written.toString().replace("%N", service.name()));
-            sources.add(
-                    variables(file.toString(), host.files().presentText(file).orElse("")));
-        }
+        List<Source> sources = environment(host, service, unit, inUnit);
         Map<String, String> flags = new LinkedHashMap<>();
         List<String> command = command(unit.start(), flags);
         Path main = Path.of(flags.getOrDefault(
@@ -127,6 +119,20 @@ public record RancherSettings(
                         .toList(),
                 hasToken,
                 files.stream().anyMatch(file -> file.endsWith("50-rancher.yaml")));
+    }
+
+    private static List<Source> environment(Host host, ServiceSpec service, UnitFile unit, String inUnit)
+            throws InterruptedException {
+        List<Source> sources = new ArrayList<>();
+        sources.add(variables(
+                inUnit,
+                unit.environment().entrySet().stream().map(Object::toString).collect(Collectors.joining("\n"))));
+        for (Path written : unit.environmentFiles()) {
+            Path file = Path.of(written.toString().replace("%N", service.name()));
+            sources.add(
+                    variables(file.toString(), host.files().presentText(file).orElse("")));
+        }
+        return sources;
     }
 
     private static Path mainFile(ServiceSpec service) {
@@ -202,6 +208,11 @@ public record RancherSettings(
     /** The host of the URL at which it joins a cluster when it has no data. */
     public Optional<String> joinsAt() {
         return Optional.ofNullable(values.get("server")).map(url -> new Endpoint(url).host());
+    }
+
+    /** The port at which a server accepts others that join. */
+    public int joinPort() {
+        return service.system().equals(ServiceSpec.K3S.system()) ? 6443 : 9345;
     }
 
     /** The file to which a setting is added. */

@@ -18,7 +18,6 @@ import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.model.spec.SshSpec;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -96,9 +95,10 @@ public record RancherAdvice(Repairs repairs, ClusterSpec cluster, Map<String, Ra
     /** A server without data would create a cluster of its own, or fail to join. */
     private List<Advice> startable(Advice step) {
         List<String> stopped = repairs.evidence().names(MemberCondition.STOPPED);
-        return stopped.isEmpty()
-                ? List.of()
-                : List.of(start(stopped, "restart", AGAIN).losing(step.loss()));
+        return List.of(
+                stopped.isEmpty()
+                        ? repairs.machines().readLogs(step.members(), "shows why the server does not run etcd")
+                        : start(stopped, "restart", AGAIN).losing(step.loss()));
     }
 
     private Advice start(List<String> members, String verb, String afterwards) {
@@ -239,7 +239,7 @@ public record RancherAdvice(Repairs repairs, ClusterSpec cluster, Map<String, Ra
     private Advice inRancher(String what) {
         return repairs.step(
                 Action.USE_OTHER_SYSTEM,
-                "Rancher manages this cluster, so do not reset or rejoin a server by hand; open Cluster Management in Rancher, and "
+                "Rancher manages this cluster, so do not reset or rejoin a server manually; open Cluster Management in Rancher, and "
                         + what);
     }
 
@@ -353,7 +353,7 @@ public record RancherAdvice(Repairs repairs, ClusterSpec cluster, Map<String, Ra
             missing.add("set server to https://%s:%d in %s; otherwise it cannot join, and may create a second cluster"
                     .formatted(
                             address.contains(":") ? "[" + address + "]" : address,
-                            cluster.service().manager() == ServiceSpec.Manager.K3S ? 6443 : 9345,
+                            server.settings().joinPort(),
                             server.settings().serverSetIn().isEmpty()
                                     ? server.settings().file()
                                     : places(server)));
@@ -393,7 +393,7 @@ public record RancherAdvice(Repairs repairs, ClusterSpec cluster, Map<String, Ra
 
     private String hosts(List<String> members) {
         return members.stream()
-                .map(name -> cluster.member(name).orElseThrow().sshHost())
+                .map(name -> cluster.member(name).map(NodeSpec::sshHost).orElse(node(name)))
                 .collect(Collectors.joining(", "));
     }
 

@@ -19,15 +19,15 @@ class MemberOwnerTest {
     @CsvSource(delimiter = '|', textBlock = """
             host facts --context prod                   | PROCESS STATEFULSET
             host logs --explain                         | ''
-            recover auth prod                           | CONTAINER STATEFULSET
+            recover auth prod                           | CONTAINER STATEFULSET K3S RKE2
             recover force-new-cluster --from a          | ''
-            recover force-new-cluster prod --in-place   | PROCESS CONTAINER STATEFULSET
+            recover force-new-cluster prod --in-place   | PROCESS CONTAINER STATEFULSET K3S RKE2
             member replace a                            | ''
-            member replace a --host=10.0.0.9            | STATIC_POD CONTAINER STATEFULSET
+            member replace a --host=10.0.0.9            | STATIC_POD CONTAINER STATEFULSET K3S RKE2
             cluster up                                  | ''
-            cluster upgrade 3.6.0                       | STATIC_POD CONTAINER STATEFULSET
-            cluster downgrade 3.5.0                     | STATIC_POD CONTAINER STATEFULSET
-            snapshot schedule status                    | PROCESS STATEFULSET
+            cluster upgrade 3.6.0                       | STATIC_POD CONTAINER STATEFULSET K3S RKE2
+            cluster downgrade 3.5.0                     | STATIC_POD CONTAINER STATEFULSET K3S RKE2
+            snapshot schedule status                    | PROCESS STATEFULSET K3S RKE2
             """)
     void aCommandIsRefusedByItsNameAndFlags(String line, String refusing) {
         assertThat(Stream.of(Manager.values())

@@ -67,6 +67,10 @@ final class ConnectFailure {
                     "nothing is listening on %s: connection refused".formatted(hop.place()),
                     "check that sshd is running and listening on this port");
         }
+        return ofHandshake(hop, e);
+    }
+
+    private static Failure ofHandshake(SshHop hop, IOException e) {
         String why = why(e);
         if (why.contains("during identification exchange")) {
             return bad(

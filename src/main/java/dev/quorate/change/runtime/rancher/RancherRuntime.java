@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Members that k3s or RKE2 runs. Quorate only looks at them: {@code RancherProcedure} has the steps that change them. */
+/** Members that k3s or RKE2 runs. Quorate only looks at them: {@code RancherAdvice} has the steps that change them. */
 public abstract class RancherRuntime extends AbstractRuntime {
 
     private final ServiceSpec service;
@@ -61,7 +61,7 @@ public abstract class RancherRuntime extends AbstractRuntime {
     @Override
     public MemberOwner owner() {
         Map<OwnerTask, Reservation> reserved = new EnumMap<>(OwnerTask.class);
-        reserve(reserved, "run recover, which prints the steps for this cluster", OwnerTask.values());
+        reserve(reserved, "follow the steps that recover prints for this cluster", OwnerTask.values());
         reserve(reserved, "set etcd-arg in its config.yaml, and restart one server at a time", OwnerTask.CONFIGURE);
         reserve(
                 reserved,

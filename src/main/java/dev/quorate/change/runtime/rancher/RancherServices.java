@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.Services;
 import dev.quorate.adapter.remote.StaticPods;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.spec.ServiceSpec;
 import java.nio.file.Path;
@@ -85,6 +86,6 @@ record RancherServices(Host host, ServiceSpec system) implements Services {
         throw OperatorException.of(
                 ExitCode.INVALID_INPUT,
                 "Quorate does not %s %s on %s".formatted(verb, system.name(), host.name()),
-                "run recover, which prints the steps for this cluster");
+                Hint.diagnose("run recover, which prints the steps for this cluster"));
     }
 }

@@ -124,10 +124,8 @@ record RecoverCommands(
                 && new NextStep(assessment.diagnosis().options()).exists();
         invocation.print(new AssessmentView(assessment, possible));
         if (!assessment.diagnosis().healthy()) {
-            throw RepairLoop.notHealthy(
-                    invocation,
-                    assessment,
-                    possible ? Hint.fix("to carry out the repair step by step, add --repair") : Hint.NONE);
+            Hint hint = possible ? Hint.fix("to carry out the repair step by step, add --repair") : Hint.NONE;
+            throw RepairLoop.notHealthy(invocation, assessment, hint);
         }
     }
 

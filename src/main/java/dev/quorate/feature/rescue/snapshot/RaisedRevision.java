@@ -33,6 +33,16 @@ record RaisedRevision(Invocation invocation, SharedServices shared) {
             0L,
             "add this to the revision of the copy, and mark it as compacted, so that watchers reload");
 
+    /** Refuses the flag for a copy that is not whole. */
+    static void refuse(Invocation invocation) {
+        if (invocation.given(BUMP)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--bump-revision is only for a whole snapshot or a data directory",
+                    "make the snapshot first, then copy it with --bump-revision");
+        }
+    }
+
     /** {@code snapshot} itself, unless the command has the flag. */
     VerifiedSnapshot of(VerifiedSnapshot snapshot, Path work) throws InterruptedException {
         if (invocation.get(BUMP) <= 0) {

@@ -7,8 +7,6 @@ import dev.quorate.backup.destination.SnapshotLocations;
 import dev.quorate.backup.salvage.OmittedKeys;
 import dev.quorate.backup.snapshot.Retention;
 import dev.quorate.backup.snapshot.SnapshotStorage;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -135,16 +133,17 @@ public record SnapshotDirectoryCommands(
 
         if (new DataSources.Finder(invocation, backups).isRequested(sources)) {
             directories.run(invocation, sources, target);
-        } else if (invocation.given(RaisedRevision.BUMP)
-                && (!OmittedKeys.of(invocation).isEmpty()
-                        || points().isRequested(invocation, invocation.get(SOURCE)))) {
-            throw OperatorException.of(
-                    ExitCode.BAD_ARGUMENTS,
-                    "--bump-revision is only for a whole snapshot or a data directory",
-                    "make the snapshot first, then copy it with --bump-revision");
-        } else if (!OmittedKeys.of(invocation).isEmpty()) {
+        } else {
+            copyFile(invocation, target);
+        }
+    }
+
+    private void copyFile(Invocation invocation, SnapshotLocations.Target target) throws InterruptedException {
+        if (!OmittedKeys.of(invocation).isEmpty()) {
+            RaisedRevision.refuse(invocation);
             new ReducedCopy(backups.locations(), copier).run(invocation, invocation.get(SOURCE), target);
         } else if (points().isRequested(invocation, invocation.get(SOURCE))) {
+            RaisedRevision.refuse(invocation);
             points().run(invocation, invocation.get(SOURCE), target);
         } else {
             copy(invocation, backups.locations().snapshot(invocation.get(SOURCE), invocation::note), target);
