@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 
 /** Inspects a host on which no unit starts etcd. Only kubeadm's static pod can be managed there. */
 record PodInspector(Host host) {
+    private static final String IF_MOVED =
+            "if its member was moved or removed, specify another host of the cluster with --hosts; ";
+
     private static final ShellScript INSTALLED = ShellScript.file("etcd-without-unit", "find the files of etcd");
     private static final int LAST_LINES = 50;
 
@@ -45,7 +48,8 @@ record PodInspector(Host host) {
         throw others.isEmpty()
                 ? new OperatorException(new Failure(
                         host.name() + " has no service and no container that runs etcd",
-                        "if its containers were removed, as by 'docker compose down', create them again without starting them: docker compose up --no-start; if a service with another name runs etcd, specify it: --unit NAME; if a shell, an init script or an upstart job starts etcd, write a systemd unit for it, or use --endpoints instead of --hosts",
+                        IF_MOVED
+                                + "if its containers were removed, as by 'docker compose down', create them again without starting them: docker compose up --no-start; if a service with another name runs etcd, specify it: --unit NAME; if a shell, an init script or an upstart job starts etcd, write a systemd unit for it, or use --endpoints instead of --hosts",
                         ExitCode.INVALID_INPUT,
                         Refusal.NO_ETCD))
                 : OperatorException.of(
@@ -59,7 +63,8 @@ record PodInspector(Host host) {
                     ExitCode.INVALID_INPUT,
                     "%s has no service and no container that runs etcd, although it has %s"
                             .formatted(host.name(), String.join(", ", found)),
-                    "write /etc/systemd/system/etcd.service with that program in ExecStart, its settings (EnvironmentFile or --config-file), and the owner of its data as User; stop an etcd that was started in another way, and run systemctl daemon-reload and systemctl enable --now etcd; if a service with another name runs etcd, specify it: --unit NAME; to check a running etcd as it is, use --endpoints instead of --hosts");
+                    IF_MOVED
+                            + "otherwise write /etc/systemd/system/etcd.service with that program in ExecStart, its settings (EnvironmentFile or --config-file), and the owner of its data as User; stop an etcd that was started in another way, and run systemctl daemon-reload and systemctl enable --now etcd; if a service with another name runs etcd, specify it: --unit NAME; to check a running etcd as it is, use --endpoints instead of --hosts");
         }
     }
 

@@ -8,6 +8,7 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.x509.CertificateAuthority;
 import dev.quorate.adapter.x509.CertificateProfile;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
@@ -226,7 +227,10 @@ class AdopterTest {
                         .adopt(
                                 List.of(NodeSpec.of("a", "10.0.0.1")),
                                 new Adopter.Request("x", new EtcdVersion(3, 5, 16), Optional.empty(), SshSpec.UNSET)))
-                .hasMessage("a has no service and no container that runs etcd");
+                .hasMessage("a has no service and no container that runs etcd")
+                .isInstanceOfSatisfying(
+                        OperatorException.class,
+                        error -> assertThat(error.failure().next().text()).contains("specify another host"));
     }
 
     @Test
