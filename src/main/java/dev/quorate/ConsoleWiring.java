@@ -31,7 +31,6 @@ import dev.quorate.console.run.AuditTrail;
 import dev.quorate.console.run.CommandExecutor;
 import dev.quorate.console.run.CommandSessions;
 import dev.quorate.console.run.FailureReporter;
-import dev.quorate.console.run.InteractiveConsole;
 import dev.quorate.console.run.Safeguards;
 import dev.quorate.console.run.ScreenCommands;
 import dev.quorate.console.run.SecretReferences;
@@ -63,6 +62,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.springframework.shell.core.ShellRunner;
 
 /** Builds the parts that read and run lines, with the commands of all features. */
 final class ConsoleWiring {
@@ -238,7 +238,7 @@ final class ConsoleWiring {
                 () -> RecordedCluster.askId(shared.connections()::client));
     }
 
-    InteractiveConsole interactive() {
+    ShellRunner interactive() {
         HealthProbe probe =
                 new HealthProbe(shared.sessions(), shared.connections(), shared.sizes(), shared.diagnosis()::of);
         ConsoleServices services = new ConsoleServices(

@@ -3,31 +3,29 @@ package dev.quorate;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.base.environment.ProgramVersion;
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.background.PersistTime;
 import dev.quorate.console.completion.script.CompletionCommands;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.ParsedCommand;
-import dev.quorate.console.line.ScriptFlags;
-import dev.quorate.console.line.ScriptVariables;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.line.StartOptions;
 import dev.quorate.console.run.DebugLog;
 import dev.quorate.console.run.EtcdctlRun;
+import dev.quorate.console.run.ExitStatuses;
 import dev.quorate.console.run.FailureReporter;
 import dev.quorate.console.run.SecretReferences;
+import dev.quorate.console.run.SingleCommandRunner;
 import dev.quorate.console.run.StandardStreams;
 import dev.quorate.console.run.Streams;
-import dev.quorate.console.script.Script;
-import dev.quorate.console.script.ScriptReader;
-import dev.quorate.console.script.ScriptRunner;
+import dev.quorate.console.script.InputScriptRunner;
 import dev.quorate.console.terminal.Memory;
 import dev.quorate.console.terminal.ProcessScreen;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.EtcdctlMode;
 import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
+import java.io.IOException;
 import java.lang.Thread.UncaughtExceptionHandler;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -36,8 +34,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.springframework.shell.core.ShellRunner;
 
-/** The program: runs the console, one line or a script, and exits with its status. */
+/** The program: picks the {@link ShellRunner} for the prompt, a single command or a script, and exits with its status. */
 public final class QuorateApplication {
 
     /** The launcher sets this when it is called etcdctl. Programs that a line starts would inherit a variable. */
@@ -120,19 +119,26 @@ public final class QuorateApplication {
 
     private int start() {
         try {
-            return debug() ? chooseLogging() : choose();
+            if (debug()) {
+                runWithLibraryLog();
+            } else {
+                runShell();
+            }
+            return ExitCode.OK.status();
         } catch (Exception e) {
-            FailureException failure = console.reporter().explain(e);
-            console.reporter().report(failure, launch.streams().error(), debug());
-            return failure.exitStatus();
+            if (!ExitStatuses.endsQuietly(e)) {
+                console.reporter()
+                        .report(console.reporter().explain(e), launch.streams().error(), debug());
+            }
+            return ExitStatuses.MAPPER.apply(e).code();
         }
     }
 
-    private int chooseLogging() throws Exception {
+    private void runWithLibraryLog() throws Exception {
         Path file = shared.stateDirectory().libraryLog();
         try (LibraryLog _ = LibraryLog.to(file)) {
             launch.streams().error().line("library debug messages are written to " + file);
-            return choose();
+            runShell();
         }
     }
 
@@ -155,24 +161,18 @@ public final class QuorateApplication {
                 .forEach(sentence -> launch.streams().error().line("Warning: " + sentence));
     }
 
-    private int choose() throws Exception {
+    private void runShell() throws Exception {
         adviseOnEnvironment();
-        if (launch.arguments().isEmpty()) {
-            return withoutCommand(StartOptions.none());
-        }
-        SourceText line = SourceText.ofArguments(launch.arguments());
-        Optional<ParsedCommand> start = bindStart(line);
-        if (start.isPresent()) {
-            return withoutCommand(start.get());
-        }
-        return execute(line);
+        Optional<ParsedCommand> start = launch.arguments().isEmpty()
+                ? Optional.of(StartOptions.none())
+                : bindStart(SourceText.ofArguments(launch.arguments()));
+        ShellRunner runner = start.isPresent() ? withoutCommand(start.get()) : singleCommand();
+        runner.run(launch.arguments().toArray(new String[0]));
     }
 
-    private int execute(SourceText line) {
-        Optional<ParsedCommand> ofEtcdctl = asEtcdctl() ? console.executor().parsed(line) : Optional.empty();
-        return ofEtcdctl
-                .map(this::executeAsEtcdctl)
-                .orElseGet(() -> console.executor().execute(line, streams()).status());
+    private ShellRunner singleCommand() {
+        return new SingleCommandRunner(
+                console.executor(), streams(), asEtcdctl() ? Optional.of(this::executeAsEtcdctl) : Optional.empty());
     }
 
     private boolean asEtcdctl() {
@@ -196,35 +196,30 @@ public final class QuorateApplication {
         }
     }
 
-    private int withoutCommand(ParsedCommand given) throws Exception {
+    private ShellRunner withoutCommand(ParsedCommand given) {
         ParsedCommand start = SecretReferences.in(launch.environment())
                 .asking(console.questions())
                 .resolved(given);
         if (start.get(StartOptions.VERSION)) {
-            launch.streams().out().write((ProgramVersion.description() + "\n").getBytes(StandardCharsets.UTF_8));
-            launch.streams().out().flush();
-            return ExitCode.OK.status();
+            return _ -> printVersion();
         }
         if (asEtcdctl() && start.get(StartOptions.LINES).isEmpty()) {
-            return execute(SourceText.ofArguments(List.of("help")));
+            return _ -> singleCommand().run(new String[] {"help"});
         }
         Sessions sessions = shared.sessions();
         if (start.get(StartOptions.LINES).isPresent() || !launch.inputIsTerminal()) {
             sessions.change(shared.resolver().overlay(sessions.standing(), start.settings()));
-            return console.scriptRunner().run(script(start), ScriptRunner.Options.of(start), streams());
+            return new InputScriptRunner(
+                    console.scriptReader(), console.scriptRunner(), start, launch.environment(), streams());
         }
         StartOptions.requireNoneOfScripts(start);
         sessions.change(shared.resolver().forConsole(start.settings()));
-        return console.interactive().run();
+        return console.interactive();
     }
 
-    private Script script(ParsedCommand start) {
-        ScriptReader reader = console.scriptReader();
-        ScriptVariables variables = ScriptFlags.variables(start, launch.environment());
-        Streams.Talk error = launch.streams().error();
-        return start.get(StartOptions.LINES)
-                .map(lines -> reader.read("-c", lines, variables, error))
-                .orElseGet(() -> reader.readStandardInput(launch.streams().in(), variables, error));
+    private void printVersion() throws IOException {
+        launch.streams().out().write((ProgramVersion.description() + "\n").getBytes(StandardCharsets.UTF_8));
+        launch.streams().out().flush();
     }
 
     private Streams streams() {

@@ -3,7 +3,6 @@ package dev.quorate;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -135,7 +134,6 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource({
-        "org.springframework.shell, console",
         "io.etcd, adapter.etcd.grpc",
         "io.grpc, adapter.etcd.grpc",
         "io.netty, adapter.etcd.grpc",
@@ -186,10 +184,10 @@ class ArchitectureTest {
     @Test
     void springStaysAtTheEdge() {
         noClasses()
-                .that(not(areInRoot().or(inPackage("console")).or(simpleNameEndingWith("Commands"))))
+                .that(not(areInRoot().or(inPackage("console"))))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("org.springframework.."))
-                .because("everything below the commands is plain Java")
+                .because("everything below the console is plain Java")
                 .check(PROGRAM);
     }
 

@@ -1,8 +1,8 @@
 package dev.quorate;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.console.completion.LineContext;
 import dev.quorate.console.completion.Lookups;
-import dev.quorate.console.completion.Proposal;
 import dev.quorate.console.completion.TypedLine;
 import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.run.StreamQuestions;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.springframework.shell.core.command.completion.CompletionProposal;
 
 /** The commands of the program as it is wired. */
 public final class Catalogs {
@@ -39,10 +40,9 @@ public final class Catalogs {
             shared.sessions().change(new Session(Optional.empty(), etcd, Session.Options.DEFAULT));
             return new CompletionWiring(shared, wiring.console()::binder, List.of(feature.apply(shared)))
                             .completion(new Lookups(shared.sessions(), shared.clock(), Duration.ofMinutes(1)))
-                            .propose(TypedLine.of(line).orElseThrow())
-                            .list()
+                            .apply(new LineContext(TypedLine.of(line).orElseThrow()))
                             .stream()
-                            .map(Proposal::value)
+                            .map(CompletionProposal::value)
                             .toList();
         }
     }

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.springframework.shell.core.command.completion.CompletionContext;
+import org.springframework.shell.core.command.completion.CompletionProvider;
 
 /** Proposes words for the position of the cursor, from the same declarations that the line will be bound with. */
-public final class LineCompletion {
+public final class LineCompletion implements CompletionProvider {
 
     private final Binder binder;
     private final Map<CompletionKind, CompletionSource> sources = new EnumMap<>(CompletionKind.class);
@@ -39,8 +41,13 @@ public final class LineCompletion {
         sources.values().forEach(CompletionSource::prepare);
     }
 
-    /** How {@code line} may continue, in the order to be shown. */
-    public Proposals propose(TypedLine line) {
+    /** How the line may continue, in the order to be shown. */
+    @Override
+    public Completions apply(CompletionContext context) {
+        return new Completions(propose(LineContext.lineOf(context)));
+    }
+
+    Proposals propose(TypedLine line) {
         List<Word> before = OtherWords.asCommand(line.before(), binder.catalog());
         Proposals found =
                 proposeForCommand(new TypedLine(before, line.typed(), line.start(), line.quote(), line.part()));

@@ -2,6 +2,7 @@ package dev.quorate.console.help;
 
 import dev.quorate.base.files.BundledFile;
 import dev.quorate.console.line.Binder;
+import dev.quorate.console.line.CommandNode;
 import dev.quorate.console.line.OtherWords;
 import dev.quorate.console.run.CommandInvocation;
 import dev.quorate.kernel.command.Argument;
@@ -111,7 +112,7 @@ public record HelpCommands(Supplier<Binder> binder) implements CommandGroup {
                                 List.of(""),
                                 Task.all().stream().anyMatch(task -> task.name().endsWith(" " + other.word()))
                                         ? commandOrSearch(topic, width)
-                                        : HelpText.of(binder.get().place(other.command()), width))
+                                        : describe(binder.get().place(other.command()), width))
                         .flatMap(List::stream)
                         .toList());
     }
@@ -121,7 +122,7 @@ public record HelpCommands(Supplier<Binder> binder) implements CommandGroup {
                 .catalog()
                 .root()
                 .descendant(String.join(" ", topic))
-                .map(command -> HelpText.of(command, width))
+                .map(command -> describe(command, width))
                 .orElseGet(() -> search(topic, width));
     }
 
@@ -134,7 +135,11 @@ public record HelpCommands(Supplier<Binder> binder) implements CommandGroup {
         if (!found.isEmpty() && !(command && topic.size() <= 2 && !search.knows(question))) {
             return HelpText.results(found, width);
         }
-        return HelpText.of(command ? binder.get().place(topic) : HelpSearch.abbreviated(binder.get(), topic), width);
+        return describe(command ? binder.get().place(topic) : HelpSearch.abbreviated(binder.get(), topic), width);
+    }
+
+    private List<String> describe(CommandNode node, int width) {
+        return HelpText.of(binder.get().catalog(), node, width);
     }
 
     private boolean beginsCommand(String word) {

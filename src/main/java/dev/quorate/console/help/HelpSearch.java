@@ -7,7 +7,7 @@ import dev.quorate.base.files.BundledFile;
 import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.line.CommandNode;
-import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.console.line.QuorateCommand;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -150,12 +150,12 @@ final class HelpSearch {
         return entries.stream().filter(entry -> weight(entry, term) > 0).count();
     }
 
-    private void add(CommandSpec command) {
-        StringBuilder text = new StringBuilder(command.group() + " " + command.details());
-        command.flags().forEach(flag -> text.append(" " + flag.name() + " " + flag.description()));
+    private void add(QuorateCommand command) {
+        StringBuilder text = new StringBuilder(command.getGroup() + " " + command.getHelp());
+        command.getOptions().forEach(flag -> text.append(" " + flag.longName() + " " + flag.description()));
         add(
-                new Page(command.words(), command.summary(), Optional.empty()),
-                command.summary() + " " + keywords.getOrDefault(command.words(), ""),
+                new Page(command.getName(), command.getDescription(), Optional.empty()),
+                command.getDescription() + " " + keywords.getOrDefault(command.getName(), ""),
                 text.toString());
     }
 

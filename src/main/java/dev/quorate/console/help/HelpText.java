@@ -5,11 +5,10 @@ import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.line.CommandNode;
 import dev.quorate.console.line.EverydayCommand;
 import dev.quorate.console.line.GlobalOptions;
+import dev.quorate.console.line.QuorateCommand;
 import dev.quorate.console.line.Usage;
 import dev.quorate.kernel.command.Argument;
-import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
-import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.output.Folding;
 import dev.quorate.session.SettingName;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.springframework.shell.core.command.CommandOption;
 
 /** Creates help texts from the declarations of commands. */
 final class HelpText {
@@ -69,10 +69,10 @@ final class HelpText {
                 .map(group -> group(group.getKey(), group.getValue(), width));
     }
 
-    private static List<String> group(String heading, List<CommandSpec> commands, int width) {
+    private static List<String> group(String heading, List<QuorateCommand> commands, int width) {
         HelpText help = new HelpText(width);
         help.section(heading);
-        commands.forEach(command -> help.row(command.words(), command.summary()));
+        commands.forEach(command -> help.row(command.getName(), command.getDescription()));
         help.lines.add("");
         help.lines.add("Use help COMMAND for details about a command.");
         return help.lines;
@@ -84,10 +84,10 @@ final class HelpText {
         help.lines.add("");
         help.lines.addAll(USAGE);
         help.everyday(COLUMN);
-        for (Map.Entry<String, List<CommandSpec>> group :
+        for (Map.Entry<String, List<QuorateCommand>> group :
                 catalog.listedByGroup().entrySet()) {
             help.section(group.getKey());
-            group.getValue().forEach(command -> help.row(command.words(), command.summary()));
+            group.getValue().forEach(command -> help.row(command.getName(), command.getDescription()));
         }
         help.section("More");
         help.row("help tasks", "shows the commands for common tasks, such as recovering quorum");
@@ -128,48 +128,49 @@ final class HelpText {
     static List<String> options(int width) {
         HelpText help = new HelpText(width);
         help.lines.add("Options that all commands accept, before or after the command name:");
-        help.flags(GlobalOptions.ALL);
+        help.flags(QuorateCommand.optionsOf(GlobalOptions.ALL));
         return help.lines;
     }
 
-    static List<String> of(CommandNode node, int width) {
+    static List<String> of(CommandCatalog catalog, CommandNode node, int width) {
         HelpText help = new HelpText(width);
-        node.command().ifPresent(help::command);
-        List<CommandSpec> below = node.commands().stream()
+        node.command().map(catalog::entry).ifPresent(help::command);
+        List<QuorateCommand> below = node.commands().stream()
                 .filter(command -> !command.hidden()
                         && node.command().filter(command::equals).isEmpty())
+                .map(catalog::entry)
                 .toList();
         if (!below.isEmpty()) {
             help.section(node.path() + " commands");
-            below.forEach(command -> help.row(command.words(), command.summary()));
+            below.forEach(command -> help.row(command.getName(), command.getDescription()));
         }
         return help.lines;
     }
 
-    private void command(CommandSpec command) {
-        lines.add("Usage: " + Usage.of(command));
+    private void command(QuorateCommand command) {
+        lines.add("Usage: " + Usage.of(command.spec()));
         lines.add("");
-        lines.add(command.summary() + ".");
-        if (!command.details().isBlank()) {
+        lines.add(command.getDescription() + ".");
+        if (!command.getHelp().isBlank()) {
             lines.add("");
-            paragraphs(command.details()
+            paragraphs(command.getHelp()
                     .stripTrailing()
                     .lines()
                     .dropWhile(String::isBlank)
                     .toList());
         }
-        if (!command.aliases().isEmpty()) {
+        if (!command.getAliases().isEmpty()) {
             lines.add("");
-            lines.add("Aliases: " + String.join(", ", command.aliases()));
+            lines.add("Aliases: " + String.join(", ", command.getAliases()));
         }
-        SimilarCommands.of(command).ifPresent(alike -> {
+        SimilarCommands.of(command.spec()).ifPresent(alike -> {
             section("Which command to use");
             alike.forEach(one -> row(one.words(), one.when(), SimilarCommands.COLUMN));
         });
-        arguments(command.arguments());
-        if (command.flags().stream().anyMatch(flag -> !flag.hidden())) {
+        arguments(command.spec().arguments());
+        if (!command.getOptions().isEmpty()) {
             section("Flags");
-            flags(command.flags());
+            flags(command.getOptions());
         }
         lines.add("");
         lines.add("Use help options to list the options that all commands accept.");
@@ -202,27 +203,19 @@ final class HelpText {
                         + name.fallback().map(" (default %s)"::formatted).orElse(""));
     }
 
-    private void flags(List<Flag<?>> flags) {
-        for (Flag<?> flag : flags) {
-            if (!flag.hidden()) {
-                row(label(flag), description(flag));
-            }
-        }
+    private void flags(List<CommandOption> flags) {
+        flags.forEach(flag -> row(label(flag), description(flag)));
     }
 
-    static String label(Flag<?> flag) {
-        String letter = flag.shortName().map(name -> "-" + name + ", ").orElse("    ");
-        return letter + "--" + flag.name()
-                + (flag.takesWord() ? " " + flag.type().placeholder() : "");
+    static String label(CommandOption flag) {
+        String letter = flag.shortName() == QuorateCommand.NO_LETTER ? "    " : "-" + flag.shortName() + ", ";
+        return letter + "--" + flag.longName() + (flag.value() == null ? "" : " " + flag.value());
     }
 
     /** What {@code flag} does, with its default. */
-    static String description(Flag<?> flag) {
-        String fallback = flag.shownDefault()
-                .filter(shown -> !shown.isEmpty())
-                .map(shown -> " (default " + shown + ")")
-                .orElse("");
-        return flag.description() + fallback;
+    static String description(CommandOption flag) {
+        String fallback = flag.defaultValue();
+        return flag.description() + (fallback == null || fallback.isEmpty() ? "" : " (default " + fallback + ")");
     }
 
     private void section(String title) {

@@ -3,13 +3,13 @@ package dev.quorate.console.help;
 import dev.quorate.base.environment.ProgramVersion;
 import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.line.GlobalOptions;
+import dev.quorate.console.line.QuorateCommand;
 import dev.quorate.console.line.Usage;
 import dev.quorate.kernel.command.Argument;
-import dev.quorate.kernel.command.CommandSpec;
-import dev.quorate.kernel.command.Flag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.springframework.shell.core.command.CommandOption;
 
 /** Writes help as a manual page, in the language of {@code man(7)}. */
 final class ManPage {
@@ -31,7 +31,7 @@ final class ManPage {
         catalog.listedByGroup().forEach(page::group);
         page.section("Options");
         page.lines.add("All commands accept these options, before or after the command name.");
-        page.flags(GlobalOptions.ALL);
+        page.flags(QuorateCommand.optionsOf(GlobalOptions.ALL));
         for (Task topic : Task.aboutQuorate()) {
             page.section(topic.title());
             page.body(topic);
@@ -50,28 +50,24 @@ final class ManPage {
         }
     }
 
-    private void group(String heading, List<CommandSpec> commands) {
+    private void group(String heading, List<QuorateCommand> commands) {
         lines.add(".SS " + escaped(heading));
         commands.forEach(this::command);
     }
 
-    private void command(CommandSpec command) {
-        item(Usage.of(command), command.summary() + ".");
+    private void command(QuorateCommand command) {
+        item(Usage.of(command.spec()), command.getDescription() + ".");
         lines.add(".RS");
-        command.details().stripTrailing().lines().dropWhile(String::isBlank).forEach(this::text);
-        for (Argument<?> argument : command.arguments()) {
+        command.getHelp().stripTrailing().lines().dropWhile(String::isBlank).forEach(this::text);
+        for (Argument<?> argument : command.spec().arguments()) {
             item(Usage.of(argument), argument.description());
         }
-        flags(command.flags());
+        flags(command.getOptions());
         lines.add(".RE");
     }
 
-    private void flags(List<Flag<?>> flags) {
-        for (Flag<?> flag : flags) {
-            if (!flag.hidden()) {
-                item(HelpText.label(flag).strip(), HelpText.description(flag));
-            }
-        }
+    private void flags(List<CommandOption> flags) {
+        flags.forEach(flag -> item(HelpText.label(flag).strip(), HelpText.description(flag)));
     }
 
     private void section(String title) {

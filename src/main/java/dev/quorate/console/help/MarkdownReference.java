@@ -3,11 +3,11 @@ package dev.quorate.console.help;
 import dev.quorate.base.environment.ProgramVersion;
 import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.line.GlobalOptions;
+import dev.quorate.console.line.QuorateCommand;
 import dev.quorate.console.line.Usage;
-import dev.quorate.kernel.command.CommandSpec;
-import dev.quorate.kernel.command.Flag;
 import java.util.ArrayList;
 import java.util.List;
+import org.springframework.shell.core.command.CommandOption;
 
 /** Writes help as one Markdown document. */
 final class MarkdownReference {
@@ -25,7 +25,7 @@ final class MarkdownReference {
         Task.all().forEach(page::task);
         catalog.listedByGroup().forEach(page::group);
         page.paragraph("## Global options");
-        page.flags(GlobalOptions.ALL);
+        page.flags(QuorateCommand.optionsOf(GlobalOptions.ALL));
         return page.lines;
     }
 
@@ -36,25 +36,23 @@ final class MarkdownReference {
         }
     }
 
-    private void group(String heading, List<CommandSpec> commands) {
+    private void group(String heading, List<QuorateCommand> commands) {
         paragraph("## " + escaped(heading));
         commands.forEach(this::command);
     }
 
-    private void command(CommandSpec command) {
-        paragraph("### " + command.words());
-        paragraph("`" + Usage.of(command) + "`");
-        paragraph(escaped(command.summary()) + ".");
-        command.details().lines().forEach(this::text);
+    private void command(QuorateCommand command) {
+        paragraph("### " + command.getName());
+        paragraph("`" + Usage.of(command.spec()) + "`");
+        paragraph(escaped(command.getDescription()) + ".");
+        command.getHelp().lines().forEach(this::text);
         gap();
-        command.arguments().forEach(argument -> item(Usage.of(argument), argument.description()));
-        flags(command.flags());
+        command.spec().arguments().forEach(argument -> item(Usage.of(argument), argument.description()));
+        flags(command.getOptions());
     }
 
-    private void flags(List<Flag<?>> flags) {
-        flags.stream()
-                .filter(flag -> !flag.hidden())
-                .forEach(flag -> item(HelpText.label(flag).strip(), HelpText.description(flag)));
+    private void flags(List<CommandOption> flags) {
+        flags.forEach(flag -> item(HelpText.label(flag).strip(), HelpText.description(flag)));
     }
 
     private void item(String term, String description) {

@@ -1,5 +1,6 @@
 package dev.quorate.console.line;
 
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.BadValueException;
@@ -16,13 +17,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.springframework.shell.core.command.CommandParser;
+import org.springframework.shell.core.command.ParsedInput;
 
 /**
  * Binds the words of a line to a command and its values. Unknown, missing and surplus words and invalid values are refused
  * before anything runs. A group without a subcommand runs {@code help} for that group, and {@code --help} runs it for the
  * command it is given with.
  */
-public record Binder(CommandCatalog catalog) {
+public record Binder(CommandCatalog catalog) implements CommandParser {
+
+    /**
+     * Splits {@code input} into words and binds them. Whoever has the words already, or needs the typed values, calls {@link #bind}.
+     *
+     * @throws OperatorException if it is not one valid command
+     */
+    @Override
+    public ParsedInput parse(String input) {
+        List<SourceText> lines = Lexer.lex(input).lines();
+        if (lines.size() != 1) {
+            throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "expected one command, but found " + lines.size());
+        }
+        return bindOrFail(lines.getFirst()).parsedInput();
+    }
 
     /** @throws BindException with the invalid word */
     public ParsedCommand bind(SourceText line) throws BindException {

@@ -1,14 +1,20 @@
 package dev.quorate.console.line;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.session.SettingName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.springframework.shell.core.command.Command;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.shell.core.command.CommandOption;
+import org.springframework.shell.core.command.ParsedInput;
 
 /** Parses with the console's own lexer and declarations. */
 public record BindingParser(Supplier<Binder> binder) implements CommandParser {
@@ -19,10 +25,9 @@ public record BindingParser(Supplier<Binder> binder) implements CommandParser {
 
     @Override
     public Optional<Command> parse(String text) {
-        List<SourceText> lines = Lexer.lex(text).lines();
         try {
-            return lines.size() == 1 ? Optional.of(command(binder.get().bind(lines.getFirst()))) : Optional.empty();
-        } catch (BindException | OperatorException _) {
+            return Optional.of(command(binder.get().parse(text)));
+        } catch (OperatorException _) {
             return Optional.empty();
         }
     }
@@ -32,15 +37,19 @@ public record BindingParser(Supplier<Binder> binder) implements CommandParser {
         return new HarmlessLine(binder.get().catalog()).of(text);
     }
 
-    private static Command command(ParsedCommand parsed) {
+    private static Command command(ParsedInput parsed) {
         Map<String, List<String>> flags = new TreeMap<>();
-        parsed.flagWords().forEach((flag, words) -> flags.put(flag.name(), words));
-        if (parsed.settings().has(SettingName.USER)) {
-            flags.put(SettingName.USER.word(), List.of()); // without its value, which can have a password
+        for (CommandOption option : parsed.options()) {
+            flags.computeIfAbsent(requireNonNull(option.longName()), _ -> new ArrayList<>())
+                    .add(requireNonNull(option.value()));
         }
+        flags.replace(SettingName.USER.word(), List.of()); // without its value, which can have a password
         return new Command(
-                parsed.command().words(),
-                parsed.positionals().stream().map(Word::text).toList(),
+                Stream.concat(Stream.of(parsed.commandName()), parsed.subCommands().stream())
+                        .collect(Collectors.joining(" ")),
+                parsed.arguments().stream()
+                        .map(word -> requireNonNull(word.value()))
+                        .toList(),
                 flags);
     }
 }

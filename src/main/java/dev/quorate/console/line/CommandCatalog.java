@@ -4,14 +4,18 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.shell.core.InputReader;
+import org.springframework.shell.core.command.Command;
 import org.springframework.shell.core.command.CommandContext;
 import org.springframework.shell.core.command.CommandExecutionException;
 import org.springframework.shell.core.command.CommandExecutor;
@@ -21,9 +25,11 @@ import org.springframework.shell.core.command.ParsedInput;
 /** All commands. Spring Shell's registry holds them; the tree of their words is an index for binding, help and completion. */
 public final class CommandCatalog {
 
-    private final CommandRegistry registry = new CommandRegistry();
+    /** The registry's own set, which keeps the order of the declarations. */
+    private final Set<Command> registered = new LinkedHashSet<>();
+
+    private final CommandRegistry registry = new CommandRegistry(registered);
     private final CommandExecutor executor = new CommandExecutor(registry);
-    private final List<CommandSpec> commands;
     private final CommandNode root = CommandNode.root();
 
     /** The registry goes through all commands for each name. */
@@ -32,7 +38,6 @@ public final class CommandCatalog {
     private final ShownColumns shownColumns = new ShownColumns();
 
     public CommandCatalog(List<CommandSpec> commands) {
-        this.commands = List.copyOf(commands);
         for (CommandSpec command : commands) {
             root.add(command.words(), command, false);
             registry.registerCommand(new QuorateCommand(command));
@@ -46,7 +51,11 @@ public final class CommandCatalog {
 
     /** All commands in the order they were declared, including hidden ones. */
     public List<CommandSpec> commands() {
-        return commands;
+        return registered().map(QuorateCommand::spec).toList();
+    }
+
+    private Stream<QuorateCommand> registered() {
+        return registered.stream().map(QuorateCommand.class::cast);
     }
 
     public CommandNode root() {
@@ -55,20 +64,25 @@ public final class CommandCatalog {
 
     /** The command with exactly these words, or with this alias. */
     public Optional<CommandSpec> find(String words) {
-        return Optional.ofNullable(found.computeIfAbsent(words, _ -> (QuorateCommand) registry.getCommandByName(words)))
-                .map(QuorateCommand::spec);
+        return lookUp(words).map(QuorateCommand::spec);
+    }
+
+    /** The entry of {@code command} in the registry. */
+    public QuorateCommand entry(CommandSpec command) {
+        return lookUp(command.words()).orElseThrow();
+    }
+
+    private Optional<QuorateCommand> lookUp(String words) {
+        return Optional.ofNullable(
+                found.computeIfAbsent(words, _ -> (QuorateCommand) registry.getCommandByName(words)));
     }
 
     /** The commands that help lists, in the order they were declared, under the headings of {@link HelpGroups}. */
-    public Map<String, List<CommandSpec>> listedByGroup() {
-        Map<String, List<CommandSpec>> groups = new LinkedHashMap<>();
-        for (CommandSpec command : HelpGroups.sorted(commands())) {
-            if (!command.hidden()) {
-                groups.computeIfAbsent(command.group(), heading -> new ArrayList<>())
-                        .add(command);
-            }
-        }
-        return groups;
+    public Map<String, List<QuorateCommand>> listedByGroup() {
+        return registered()
+                .filter(command -> !command.spec().hidden())
+                .sorted(Comparator.comparingInt(HelpGroups::rank))
+                .collect(Collectors.groupingBy(Command::getGroup, LinkedHashMap::new, Collectors.toList()));
     }
 
     public ShownColumns shownColumns() {
@@ -109,15 +123,9 @@ public final class CommandCatalog {
                 "Console",
                 "Practice");
 
-        /** {@code commands} by their headings. Those under one heading keep their order; an unknown heading comes last. */
-        static List<CommandSpec> sorted(List<CommandSpec> commands) {
-            return commands.stream()
-                    .sorted(Comparator.comparingInt(HelpGroups::rank))
-                    .toList();
-        }
-
-        private static int rank(CommandSpec command) {
-            return ORDER.contains(command.group()) ? ORDER.indexOf(command.group()) : ORDER.size();
+        /** An unknown heading comes last. */
+        static int rank(Command command) {
+            return ORDER.contains(command.getGroup()) ? ORDER.indexOf(command.getGroup()) : ORDER.size();
         }
     }
 }

@@ -6,10 +6,14 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.session.SettingValues;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.springframework.shell.core.command.CommandArgument;
+import org.springframework.shell.core.command.CommandOption;
+import org.springframework.shell.core.command.ParsedInput;
 
 /**
  * A line whose command, flags and arguments are known and whose values are parsed. Values that depend on variables of a
@@ -82,6 +86,18 @@ public record ParsedCommand(
         return wordsAfterDashes.isEmpty()
                 && !source.words().isEmpty()
                 && source.words().getLast().text().equals("--");
+    }
+
+    /** The command, its options and its arguments as text. A flag that was repeated is an option each time. */
+    public ParsedInput parsedInput() {
+        List<String> name = List.of(command.words().split(" "));
+        List<CommandOption> options = new ArrayList<>();
+        flagWords.forEach((flag, words) -> words.forEach(word -> options.add(QuorateCommand.option(flag, word))));
+        List<CommandArgument> texts = new ArrayList<>();
+        for (Word word : positionals) {
+            texts.add(new CommandArgument(texts.size(), null, null, word.text(), String.class, false));
+        }
+        return new ParsedInput(name.getFirst(), name.subList(1, name.size()), options, texts);
     }
 
     /** The here-document below the line. */

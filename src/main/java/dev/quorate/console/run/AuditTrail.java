@@ -72,7 +72,7 @@ public final class AuditTrail {
             work.run();
             status = 0;
         } catch (Exception e) {
-            status = statusOf(e);
+            status = ExitStatuses.MAPPER.apply(e).code();
             notes = reads ? List.of() : whyAPlanFailed(parsed, e);
             throw e;
         } finally {
@@ -113,14 +113,6 @@ public final class AuditTrail {
             notes.add(AuditNote.CAUSE.of(Refusal.PROCESS_EXITED.name()));
         }
         return notes;
-    }
-
-    private static int statusOf(Exception thrown) {
-        return switch (thrown) {
-            case LeaveException leave -> leave.status();
-            case BrokenPipeException _ -> BrokenPipeException.STATUS;
-            default -> new FailureReporter().explain(thrown).exitStatus();
-        };
     }
 
     private synchronized void record(Instant start, Recorded line, Streams.Talk error) {

@@ -119,10 +119,8 @@ public final class CommandExecutor {
             run(parsed, new ProtectionGuard(safeguards.protection(), session, false), streams);
             sessions.questionsNote(before).ifPresent(streams.error()::line);
             return Outcome.DONE;
-        } catch (LeaveException e) {
-            return new Outcome(e.status(), true);
-        } catch (BrokenPipeException e) {
-            return new Outcome(BrokenPipeException.STATUS, true);
+        } catch (LeaveException | BrokenPipeException e) {
+            return new Outcome(ExitStatuses.MAPPER.apply(e).code(), true);
         } catch (Throwable thrown) {
             FailureException failure = sessions.withSafeHint(reporter.explain(thrown), bound, session);
             return report(sessions.withSelectionHint(failure, bound, session), streams, session);
@@ -155,8 +153,8 @@ public final class CommandExecutor {
     public Outcome reporting(Streams streams, Callable<Outcome> lines) {
         try {
             return lines.call();
-        } catch (LeaveException e) {
-            return new Outcome(e.status(), true);
+        } catch (LeaveException | BrokenPipeException e) {
+            return new Outcome(ExitStatuses.MAPPER.apply(e).code(), true);
         } catch (Throwable thrown) {
             return report(reporter.explain(thrown), streams, sessions.current());
         }

@@ -32,10 +32,6 @@ public record EtcdctlRun(CommandExecutor executor, FailureReporter reporter, boo
         try {
             executor.run(parsed, streams);
             return ExitCode.OK.status();
-        } catch (LeaveException e) {
-            return e.status();
-        } catch (BrokenPipeException e) {
-            return BrokenPipeException.STATUS;
         } catch (FailureException e) {
             return report(e, parsed, session, streams.error());
         }
@@ -43,7 +39,7 @@ public record EtcdctlRun(CommandExecutor executor, FailureReporter reporter, boo
 
     private int report(FailureException thrown, ParsedCommand parsed, Supplier<Session> session, Streams.Talk error) {
         Failure failure = thrown.failure();
-        int status = thrown.exitStatus();
+        int status = ExitStatuses.MAPPER.apply(thrown).code();
         if (Interruption.isSilent(thrown) && handlesSignals(parsed)) {
             error.line("Error: context canceled");
             status = ExitCode.ERROR.status();

@@ -1,8 +1,8 @@
 package dev.quorate.console.terminal;
 
 import dev.quorate.console.completion.LineCompletion;
+import dev.quorate.console.completion.LineContext;
 import dev.quorate.console.completion.LineHints;
-import dev.quorate.console.completion.Proposals;
 import dev.quorate.console.completion.TypedLine;
 import dev.quorate.console.line.Lexer;
 import dev.quorate.kernel.output.Visible;
@@ -294,8 +294,7 @@ final class ConsoleReader extends LineReaderImpl {
     }
 
     private boolean isPending(TypedLine line) {
-        Proposals found = fence.guard(() -> completion.propose(line), Proposals.NONE);
-        return found.pending() && found.list().isEmpty();
+        return fence.guard(() -> completion.apply(new LineContext(line)).pending(), false);
     }
 
     @Override

@@ -11,7 +11,7 @@ import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.recording.Recording;
 import dev.quorate.console.run.CommandExecutor;
-import dev.quorate.console.run.InteractiveConsole;
+import dev.quorate.console.run.ExitStatuses;
 import dev.quorate.console.run.Outcome;
 import dev.quorate.console.run.Streams;
 import dev.quorate.console.script.PromptStatements;
@@ -35,19 +35,21 @@ import org.jline.reader.EndOfFileException;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
+import org.springframework.shell.core.ShellRunner;
 
 /** The interactive console: reads lines at the terminal and runs them, until the operator leaves. */
 public record ReplRunner(
         CommandExecutor executor, LineAssistance assistance, History history, ConsoleServices surroundings)
-        implements InteractiveConsole {
+        implements ShellRunner {
 
     private static final int MAX_FAILURES = 3;
 
+    /** @param arguments the options of the program, which are in the session already */
     @Override
-    public int run() {
+    public void run(String[] arguments) {
         Map<String, String> environment = surroundings.environment();
         try (Terminal terminal = Terminals.open(environment)) {
-            return new Console(terminal, TerminalStyle.of(terminal, environment)).run();
+            ExitStatuses.endWith(new Console(terminal, TerminalStyle.of(terminal, environment)).run());
         } catch (IOException e) {
             throw OperatorException.of(ExitCode.IO, "the terminal failed: " + e.getMessage(), e);
         }

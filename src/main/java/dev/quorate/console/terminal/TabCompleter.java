@@ -1,18 +1,20 @@
 package dev.quorate.console.terminal;
 
+import dev.quorate.console.completion.Completions;
 import dev.quorate.console.completion.LineCompletion;
-import dev.quorate.console.completion.Proposal;
-import dev.quorate.console.completion.Proposals;
+import dev.quorate.console.completion.LineContext;
 import dev.quorate.console.line.EverydayCommand;
 import dev.quorate.kernel.output.DisplayWidth;
 import dev.quorate.kernel.output.Visible;
 import java.util.List;
+import java.util.Objects;
 import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStyle;
+import org.springframework.shell.core.command.completion.CompletionProposal;
 
 /** Passes proposals to the line reader. */
 record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style) implements Completer {
@@ -28,22 +30,22 @@ record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style)
         if (typed == null) {
             return;
         }
-        Proposals proposals = fence.guard(() -> completion.propose(typed), Proposals.NONE);
-        int directory = commonDirectory(proposals.list());
+        Completions proposals = fence.guard(() -> completion.apply(new LineContext(typed)), Completions.NONE);
+        int directory = commonDirectory(proposals);
         boolean commands = line.line().isBlank();
         // Without descriptions, the list is shown in columns.
-        boolean described = !commands
-                && proposals.list().size() < reader.getTerminal().getSize().getRows();
+        boolean described =
+                !commands && proposals.size() < reader.getTerminal().getSize().getRows();
         int column = 2
-                + proposals.list().stream()
+                + proposals.stream()
                         .mapToInt(proposal -> DisplayWidth.of(name(proposal, directory)))
                         .max()
                         .orElse(0);
         int order = 0;
-        for (Proposal proposal : proposals.list()) {
+        for (CompletionProposal proposal : proposals) {
             String shown = withDescription(
                     name(proposal, directory),
-                    described ? proposal.description() : "",
+                    described ? Objects.toString(proposal.description(), "") : "",
                     column,
                     TerminalText.width(reader.getTerminal()));
             candidates.add(new Candidate(
@@ -53,7 +55,7 @@ record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style)
                     null,
                     null,
                     null,
-                    proposal.whole(),
+                    proposal.complete(),
                     order++));
         }
         if (!proposals.all() && !candidates.isEmpty()) {
@@ -62,10 +64,10 @@ record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style)
     }
 
     /** The length of the path that all proposals begin with. The list does not repeat it. */
-    private static int commonDirectory(List<Proposal> proposals) {
+    private static int commonDirectory(List<CompletionProposal> proposals) {
         String path = proposals.isEmpty() ? "" : proposals.getFirst().value();
         int end = path.lastIndexOf('/', path.length() - 2) + 1;
-        for (Proposal proposal : proposals) {
+        for (CompletionProposal proposal : proposals) {
             while (!proposal.value().startsWith(path.substring(0, end))) {
                 end = path.lastIndexOf('/', end - 2) + 1;
             }
@@ -74,11 +76,11 @@ record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style)
     }
 
     /** JLine makes every column as wide as the longest heading. */
-    private static String heading(Proposal command) {
+    private static String heading(CompletionProposal command) {
         return EverydayCommand.anyBeginsWith(command.value()) ? "Everyday" : "Other";
     }
 
-    private static String name(Proposal proposal, int directory) {
+    private static String name(CompletionProposal proposal, int directory) {
         return Visible.line(proposal.value().substring(directory));
     }
 

@@ -201,7 +201,9 @@ class FindingCommandsTest {
                 assertThat(String.join(
                                 "\n",
                                 HelpText.of(
-                                        catalog.root().descendant(use.words()).orElseThrow(), 200)))
+                                        catalog,
+                                        catalog.root().descendant(use.words()).orElseThrow(),
+                                        200)))
                         .contains("Which command to use:")
                         .contains(alike.stream().map(SimilarCommands.Use::when).toList());
             }

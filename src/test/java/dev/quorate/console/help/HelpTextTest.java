@@ -89,7 +89,7 @@ class HelpTextTest {
                 .details("one two three four five\nsix seven\n  a b c")
                 .runs(_ -> {})));
 
-        assertThat(HelpText.of(deep.root().descendant("a b c").orElseThrow(), 20))
+        assertThat(HelpText.of(deep, deep.root().descendant("a b c").orElseThrow(), 20))
                 .containsSequence("one two three four", "five six seven", "  a b c");
     }
 }

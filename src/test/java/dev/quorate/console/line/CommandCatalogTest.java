@@ -2,6 +2,7 @@ package dev.quorate.console.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
@@ -14,6 +15,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.springframework.shell.core.command.Command;
+import org.springframework.shell.core.command.CommandArgument;
+import org.springframework.shell.core.command.CommandOption;
+import org.springframework.shell.core.command.CommandParser;
+import org.springframework.shell.core.command.ParsedInput;
 
 class CommandCatalogTest {
 
@@ -83,5 +89,31 @@ class CommandCatalogTest {
     private void run(String text) throws Exception {
         ParsedCommand parsed = bind(text);
         catalog.execute(parsed.command(), new FakeInvocation(parsed, OutputFormat.SIMPLE));
+    }
+
+    @Test
+    void theRegistryHasTheDescriptionTheGroupAndTheOptions() {
+        Command registered = catalog.entry(catalog.find("member add").orElseThrow());
+
+        assertThat(registered.getDescription()).isEqualTo("Adds a member");
+        assertThat(registered.getGroup()).isEqualTo("Console");
+        assertThat(registered.getOptions())
+                .extracting(CommandOption::longName, CommandOption::description, CommandOption::type)
+                .containsExactly(tuple("learner", "no vote", Boolean.class), tuple("url", "a URL", String.class));
+    }
+
+    @Test
+    void theBinderIsTheParserOfSpringShell() {
+        CommandParser parser = new Binder(catalog);
+
+        ParsedInput input = parser.parse("member join --learner 'a b' --url -1 -wjson");
+
+        assertThat(input.commandName()).isEqualTo("member");
+        assertThat(input.subCommands()).containsExactly("add");
+        assertThat(input.arguments()).extracting(CommandArgument::value).containsExactly("a b");
+        assertThat(input.options())
+                .extracting(option -> option.longName() + "=" + option.value())
+                .containsExactly("learner=true", "url=-1", "write-out=json");
+        assertThatThrownBy(() -> parser.parse("member add")).hasMessage("member add needs <NAME>");
     }
 }

@@ -31,6 +31,7 @@ import dev.quorate.console.run.CommandExecutor;
 import dev.quorate.console.run.CommandSessions;
 import dev.quorate.console.run.DebugLog;
 import dev.quorate.console.run.FailureReporter;
+import dev.quorate.console.run.LeaveException;
 import dev.quorate.console.run.Safeguards;
 import dev.quorate.console.run.ScreenCommands;
 import dev.quorate.console.run.SecretReferences;
@@ -154,27 +155,31 @@ final class FakeConsole {
                 new LineCompletion(binder, sources()),
                 new LineHints(binder),
                 new Fence(new DebugLog(stateDirectory.debugLog(), clock)));
-        int status = new ReplRunner(
-                        executor,
-                        assistance,
-                        new History(stateDirectory, sessions, clock, () -> text),
-                        new ConsoleServices(
+        ReplRunner prompt = new ReplRunner(
+                executor,
+                assistance,
+                new History(stateDirectory, sessions, clock, () -> text),
+                new ConsoleServices(
+                        sessions,
+                        FakeConsole::health,
+                        new CertificateUser(new Connections(sessions, new GrpcClients()), clock),
+                        protection,
+                        questions,
+                        recording,
+                        jobs,
+                        statements(
+                                executor,
+                                new CommandChecker(binder, () -> false, SecretReferences.in(environment)),
                                 sessions,
-                                FakeConsole::health,
-                                new CertificateUser(new Connections(sessions, new GrpcClients()), clock),
-                                protection,
-                                questions,
-                                recording,
-                                jobs,
-                                statements(
-                                        executor,
-                                        new CommandChecker(binder, () -> false, SecretReferences.in(environment)),
-                                        sessions,
-                                        text),
-                                clock,
-                                environment))
-                .run();
-        System.exit(status);
+                                text),
+                        clock,
+                        environment));
+        try {
+            prompt.run(arguments);
+        } catch (LeaveException e) {
+            System.exit(e.status());
+        }
+        System.exit(0);
     }
 
     private static PromptStatements statements(

@@ -6,9 +6,9 @@ import dev.quorate.Catalogs;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.completion.CompletionSource;
 import dev.quorate.console.completion.LineCompletion;
+import dev.quorate.console.completion.LineContext;
 import dev.quorate.console.completion.LineHints;
 import dev.quorate.console.completion.NameSource;
-import dev.quorate.console.completion.Proposal;
 import dev.quorate.console.completion.TypedLine;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.Binder;
@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Random;
 import org.jline.reader.EOFError;
 import org.jline.reader.Parser.ParseContext;
+import org.springframework.shell.core.command.completion.CompletionProposal;
 
 /**
  * Lines as nobody would type them are lexed, bound, hinted, highlighted and completed, in front of a cluster whose names are
@@ -249,7 +250,7 @@ public final class LineFuzzer implements Fuzzer {
             return;
         }
         String before = line.substring(0, typed.start());
-        for (Proposal proposal : completion.propose(typed).list()) {
+        for (CompletionProposal proposal : completion.apply(new LineContext(typed))) {
             String whole = before + typed.written(proposal.value(), true);
             String expected = RawText.normal(proposal.value());
             SourceText last = Lexer.lex(whole).lines().getLast();

@@ -1,8 +1,5 @@
 package dev.quorate.console.completion.script;
 
-import dev.quorate.console.completion.LineCompletion;
-import dev.quorate.console.completion.Proposal;
-import dev.quorate.console.completion.TypedLine;
 import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.line.Word;
@@ -20,6 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.springframework.shell.core.command.completion.CompletionContext;
+import org.springframework.shell.core.command.completion.CompletionProposal;
+import org.springframework.shell.core.command.completion.CompletionProvider;
 
 /**
  * The command {@code completion SHELL}, and the hidden {@code __complete} that its scripts call.
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * <p>The suppliers are called when a line runs: both objects need the list of commands, which includes these.
  */
 public record CompletionCommands(
-        Sessions sessions, SessionResolver resolver, Supplier<Binder> binder, Supplier<LineCompletion> completion)
+        Sessions sessions, SessionResolver resolver, Supplier<Binder> binder, Supplier<CompletionProvider> completion)
         implements CommandGroup {
 
     private static final Argument<Shell> SHELL =
@@ -79,8 +79,9 @@ public record CompletionCommands(
         }
         List<Word> before = words.subList(0, words.size() - 1);
         sessions.change(resolver.overlay(sessions.standing(), binder.get().settings(before)));
-        TypedLine typed = new TypedLine(before, words.getLast().text(), 0, (char) 0, Optional.empty());
-        for (Proposal proposal : completion.get().propose(typed).list()) {
+        var context = new CompletionContext(
+                answer.words(), before.size(), words.getLast().text().length(), null, null);
+        for (CompletionProposal proposal : completion.get().apply(context)) {
             invocation.output().write(RawText.bytes(answer.row(proposal)));
         }
     }

@@ -2,7 +2,6 @@ package dev.quorate.console.completion.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.console.completion.Proposal;
 import dev.quorate.kernel.output.RawText;
 import dev.quorate.testing.Tools;
 import dev.quorate.testing.terminal.Key;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.shell.core.command.completion.CompletionProposal;
 
 /**
  * Presses Tab and Enter in real shells on keys that anybody may have written. Whatever the key, the command gets that key as
@@ -141,7 +141,7 @@ class NamesInShellsIT {
 
     /** Whether the command gets the key. */
     private boolean completes(Shell shell, TerminalDriver terminal, String quote, String key) throws Exception {
-        Files.write(home.resolve("answer"), answer(shell, quote + "/d/a", Proposal.of(key)));
+        Files.write(home.resolve("answer"), answer(shell, quote + "/d/a", new CompletionProposal(key)));
         Files.deleteIfExists(home.resolve("shown"));
         pressed++;
         terminal.type("show get " + quote + "/d/a").press(Key.TAB).press(Key.ENTER);
@@ -149,7 +149,7 @@ class NamesInShellsIT {
         return Arrays.equals(Files.readAllBytes(home.resolve("shown")), RawText.bytes(key));
     }
 
-    private static byte[] answer(Shell shell, String typed, Proposal proposal) {
+    private static byte[] answer(Shell shell, String typed, CompletionProposal proposal) {
         String breaks = " \t\n\"'@><=;|&(:";
         return RawText.bytes(CompletionAnswer.to(Optional.of(shell), breaks, List.of("get", typed))
                 .row(proposal));
