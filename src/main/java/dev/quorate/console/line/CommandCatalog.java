@@ -3,7 +3,6 @@ package dev.quorate.console.line;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
 import java.io.PrintWriter;
-import java.io.Writer;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,13 +13,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.shell.core.InputReader;
 import org.springframework.shell.core.command.Command;
 import org.springframework.shell.core.command.CommandContext;
 import org.springframework.shell.core.command.CommandExecutionException;
 import org.springframework.shell.core.command.CommandExecutor;
 import org.springframework.shell.core.command.CommandRegistry;
-import org.springframework.shell.core.command.ParsedInput;
 
 /** All commands. Spring Shell's registry holds them; the tree of their words is an index for binding, help and completion. */
 public final class CommandCatalog {
@@ -89,16 +86,11 @@ public final class CommandCatalog {
         return shownColumns;
     }
 
-    /**
-     * Has Spring Shell run {@code command}. Spring Shell gets only the name: the {@link Binder} has parsed the flags and
-     * arguments, and the handler reads and writes through {@code invocation}.
-     */
-    public void execute(CommandSpec command, Invocation invocation) throws Exception {
-        ParsedInput name = new ParsedInput(command.words(), List.of(), List.of(), List.of());
-        CommandContext context =
-                new CommandContext(name, registry, new PrintWriter(Writer.nullWriter()), new InputReader() {});
+    /** Has Spring Shell run {@code line}, which reads and writes through {@code invocation}. */
+    public void execute(ParsedCommand line, Invocation invocation) throws Exception {
+        var streams = new InvocationStreams(invocation);
         try {
-            ScopedValue.where(QuorateCommand.INVOCATION, invocation).call(() -> executor.execute(context));
+            executor.execute(new CommandContext(line.parsedInput(), registry, new PrintWriter(streams), streams));
         } catch (CommandExecutionException e) {
             throw e.getCause() instanceof Exception thrown ? thrown : e;
         }

@@ -16,9 +16,6 @@ import org.springframework.shell.core.command.ExitStatus;
 /** A declared command in Spring Shell's registry, from which help reads its texts and options. */
 public final class QuorateCommand extends AbstractCommand {
 
-    /** A {@link CommandContext} holds only text and cannot be extended, so the typed values are bound for the call. */
-    static final ScopedValue<Invocation> INVOCATION = ScopedValue.newInstance();
-
     /** Spring Shell's short name for an option that has none. */
     public static final char NO_LETTER = ' ';
 
@@ -70,7 +67,7 @@ public final class QuorateCommand extends AbstractCommand {
 
     @Override
     public ExitStatus doExecute(CommandContext context) throws Exception {
-        Invocation command = INVOCATION.get();
+        Invocation command = ((InvocationStreams) context.inputReader()).invocation();
         ByteProgress.observed(
                 command.statusRow().map(ByteProgressText::new).orElseGet(() -> ByteProgressText.asLines(command::note)),
                 () -> LoadNotice.observed(command::note, () -> spec.handler().run(command)));

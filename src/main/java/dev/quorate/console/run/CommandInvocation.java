@@ -65,7 +65,7 @@ public final class CommandInvocation implements Invocation, ParsedValues {
     void runIn(CommandCatalog catalog) throws Exception {
         try (var _ = new CommandNotes(this::note);
                 var _ = new Tolerated(debug() ? this::note : _ -> {})) {
-            catalog.execute(parsed.command(), this);
+            catalog.execute(parsed, this);
         }
     }
 

@@ -57,8 +57,8 @@ class CommandCatalogTest {
         Invocation first = new FakeInvocation(parsed, OutputFormat.SIMPLE);
         Invocation second = new FakeInvocation(parsed, OutputFormat.JSON);
 
-        catalog.execute(parsed.command(), first);
-        catalog.execute(parsed.command(), second);
+        catalog.execute(parsed, first);
+        catalog.execute(parsed, second);
 
         assertThat(received).containsExactly(first, second);
     }
@@ -88,7 +88,7 @@ class CommandCatalogTest {
 
     private void run(String text) throws Exception {
         ParsedCommand parsed = bind(text);
-        catalog.execute(parsed.command(), new FakeInvocation(parsed, OutputFormat.SIMPLE));
+        catalog.execute(parsed, new FakeInvocation(parsed, OutputFormat.SIMPLE));
     }
 
     @Test
