@@ -6,6 +6,7 @@ import dev.quorate.kernel.finding.Position;
 import dev.quorate.kernel.output.RawText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * with the next. Line ends and {@code ;} end a line, and {@code <<END} gives it the text below as its input. {@code |},
  * {@code >} and {@code >>} begin a {@link LinePart}, and {@code !} before a line passes the line to the system's shell.
  * At the prompt, a last word {@code &} makes the line a job.
- * Other shell operators outside quotes are errors; {@code *} and {@code ~} are ordinary characters.
+ * Other shell operators and unusual spaces outside quotes are errors; {@code *} and {@code ~} are ordinary characters.
  */
 public final class Lexer {
 
@@ -110,8 +111,30 @@ public final class Lexer {
             case '$' -> dollar();
             case '|', '&', '<', '>', '(', ')', '`' -> operator();
             case '!' -> exclamation();
-            default -> take();
+            default -> {
+                if (Character.getType(character) == Character.SPACE_SEPARATOR) {
+                    unusualSpace(character);
+                } else {
+                    take();
+                }
+            }
         }
+    }
+
+    /** Text from a web page has such spaces. As part of a word, one would make the end of a range of {@code --prefix}. */
+    private void unusualSpace(char space) {
+        refuse(cursor.fault(
+                "%s (U+%04X) outside quotes".formatted(Character.getName(space).toLowerCase(Locale.ROOT), (int) space),
+                "replace it with an ordinary space, or quote it if it is part of a value"));
+        skip(1);
+    }
+
+    private void refuse(Finding fault) {
+        if (!refused) {
+            faults.add(fault);
+            refused = true;
+        }
+        endWord();
     }
 
     private void comment() {
@@ -246,12 +269,7 @@ public final class Lexer {
             begin(part.get(), operator);
             return;
         }
-        Finding fault = refusal(operator);
-        if (!refused) {
-            faults.add(fault);
-            refused = true;
-        }
-        endWord();
+        refuse(refusal(operator));
         skip(operator.length());
     }
 

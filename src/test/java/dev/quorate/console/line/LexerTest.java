@@ -344,4 +344,21 @@ class LexerTest {
 
         assertThat(line.texts()).containsExactly("put", "k", "a b;'c", "");
     }
+
+    @Test
+    void namesASpaceThatOnlyLooksLikeOneOncePerLine() {
+        assertThat(Lexer.lex("put\u00a0/a\u00a0b\ndel /a \u202f--prefix").faults())
+                .extracting(fault -> fault.position() + ": " + fault.message())
+                .containsExactly(
+                        "1:4: no-break space (U+00A0) outside quotes",
+                        "2:8: narrow no-break space (U+202F) outside quotes");
+    }
+
+    @Test
+    void keepsANoBreakSpaceInQuotesCommentsAndInput() {
+        Lexed lexed = Lexer.lex("put 'a\u00a0b' <<END # c\u00a0d\ne\u00a0f\nEND\n");
+
+        assertThat(lexed.faults()).isEmpty();
+        assertThat(lexed.lines().getFirst().texts()).containsExactly("put", "a\u00a0b");
+    }
 }
