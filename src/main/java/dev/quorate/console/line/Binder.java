@@ -5,10 +5,12 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.TypedWords;
+import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.session.SettingName;
 import dev.quorate.session.SettingValues;
@@ -284,7 +286,8 @@ public record Binder(CommandCatalog catalog) implements CommandParser {
             if (end - next < argument.min()) {
                 throw BindFaults.missingArgument(last, command, argument);
             }
-            values.put(argument, value(command, argument, words.subList(next, end), last));
+            List<Word> own = words.subList(next, end);
+            values.put(argument, value(command, argument, own, typeOf(argument, command, words), last));
             next = end;
         }
         if (next < words.size()) {
@@ -293,13 +296,22 @@ public record Binder(CommandCatalog catalog) implements CommandParser {
         return values;
     }
 
-    private static Object value(CommandSpec command, Argument<?> argument, List<Word> words, Word last)
+    /** After the name of a setting, as in {@code set cacert ~/ca.pem}, a word is read like the value of that setting's flag. */
+    private static ValueType<?> typeOf(Argument<?> argument, CommandSpec command, List<Word> words) {
+        boolean afterSetting = command.arguments().indexOf(argument) == 1
+                && command.arguments().getFirst().type().completes() == CompletionKind.SETTING;
+        Optional<SettingName> setting =
+                afterSetting ? SettingName.of(words.getFirst().text()) : Optional.empty();
+        return setting.isPresent() ? setting.get().type() : argument.type();
+    }
+
+    private static Object value(
+            CommandSpec command, Argument<?> argument, List<Word> words, ValueType<?> type, Word last)
             throws BindException {
         if (words.stream().anyMatch(Word::isOpen)) {
             return OpenValueException.UNKNOWN;
         }
-        List<String> texts =
-                words.stream().map(word -> word.as(argument.type())).toList();
+        List<String> texts = words.stream().map(word -> word.as(type)).toList();
         try {
             return argument.parse(texts);
         } catch (BadValueException e) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.base.environment.UserHome;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.session.SettingName;
 import java.nio.file.Path;
@@ -35,5 +36,18 @@ class HomePathTest {
         assertThat(binder.bind(SourceText.ofArguments(List.of("load", "k", "~/a")))
                         .get(FILES))
                 .containsExactly("~/a");
+    }
+
+    @Test
+    void theValueOfASettingIsAPathIfItsFlagTakesOne() throws BindException {
+        var setting = Argument.required("setting", ValueTypes.TEXT.completing(CompletionKind.SETTING), "a name");
+        var value = Argument.required("value", ValueTypes.TEXT, "its value");
+        var set = new Binder(new CommandCatalog(List.of(
+                CommandSpec.named("set", "Sets").arguments(setting, value).runs(_ -> {}))));
+
+        assertThat(Lexer.lex("set password-file ~/pw; set cert '~/pw'; set secret-words ~/pw")
+                        .lines())
+                .map(line -> set.bindOrFail(line).get(value))
+                .containsExactly(UserHome.ofThisProcess() + "/pw", "~/pw", "~/pw");
     }
 }

@@ -11,13 +11,16 @@ import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.session.Connections;
+import dev.quorate.session.OwnCertificate;
 import dev.quorate.session.Session;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.SettingName;
+import dev.quorate.session.SettingValue;
 import dev.quorate.session.SettingValues;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** {@code set} and {@code unset}: settings of the console, until it ends. */
 public record SettingCommands(Sessions sessions, SessionResolver resolver, Connections connections)
@@ -90,8 +93,42 @@ public record SettingCommands(Sessions sessions, SessionResolver resolver, Conne
     }
 
     private void unset(Invocation invocation) {
-        forgetPassword(invocation.get(NAME), sessions.standing());
-        sessions.change(withoutValue(invocation));
+        SettingName name = invocation.get(NAME);
+        boolean wasSet = sessions.standing().layers().set().has(name);
+        forgetPassword(name, sessions.standing());
+        Session next = withoutValue(invocation);
+        sessions.change(next);
+        Optional<SettingValue> left = resolver.explain(next).stream()
+                .filter(value -> value.name() == name)
+                .findFirst();
+        invocation.note(name.word() + " is " + state(left, wasSet));
+        if (name == SettingName.USER) {
+            remainingUser(next).ifPresent(invocation::note);
+        }
+    }
+
+    private static String state(Optional<SettingValue> left, boolean wasSet) {
+        if (left.isEmpty()) {
+            return wasSet ? "no longer set" : "not set";
+        }
+        return (wasSet ? "now %s (source: %s)" : "still %s (source: %s), because unset only undoes set")
+                .formatted(left.get().shown(), left.get().source());
+    }
+
+    /** Why etcd may still see a user. The flags of a script cannot be overridden. */
+    private static Optional<String> remainingUser(Session session) {
+        if (session.login().isPresent()) {
+            return session.layers().line().has(SettingName.USER)
+                    ? Optional.empty()
+                    : Optional.of("to continue without a login, run: set user ''");
+        }
+        if (session.etcd().credentials().isPresent()) {
+            return Optional.of("you are still logged in with the token of auth-jwt-token");
+        }
+        return OwnCertificate.commonName(session)
+                .map(
+                        "if authentication is enabled, etcd now takes the user from your client certificate: %s"
+                                ::formatted);
     }
 
     private Session withValue(Invocation invocation) {

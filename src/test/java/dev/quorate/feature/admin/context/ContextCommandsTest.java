@@ -205,6 +205,39 @@ class ContextCommandsTest {
     }
 
     @Test
+    void unsetSaysWhatAppliesNow() throws Exception {
+        run("set", "command-timeout", "30s");
+        run("set", "user", "root");
+
+        assertThat(run("unset", "command-timeout").notes())
+                .containsExactly("command-timeout is now 5s (source: default)");
+        assertThat(run("unset", "user").notes()).containsExactly("user is no longer set");
+        assertThat(run("unset", "user").notes()).containsExactly("user is not set");
+        assertThat(sessions.standing().login()).isEmpty();
+    }
+
+    @Test
+    void unsetSaysWhyTheUserOfAContextRemainsAndHowToLogOut() throws Exception {
+        var prod = new Context("prod", new SettingValues(Map.of(SettingName.ENDPOINTS, URL, SettingName.USER, "root")));
+        sessions.change(resolver.using(sessions.standing(), prod));
+
+        assertThat(run("unset", "user").notes())
+                .containsExactly(
+                        "user is still root (source: context prod), because unset only undoes set",
+                        "to continue without a login, run: set user ''");
+        run("set", "user", "");
+        assertThat(sessions.standing().login()).isEmpty();
+    }
+
+    @Test
+    void savesAPathThatWasSetAsAnAbsoluteOne() throws Exception {
+        run("set", "password-file", "secrets/../pw");
+
+        assertThat(resolver.contextOf(sessions.standing(), "prod").values().find(SettingName.PASSWORD_FILE))
+                .contains(Path.of("pw").toAbsolutePath().toString());
+    }
+
+    @Test
     void refusesWhatCannotBeSet() {
         assertThatThrownBy(() -> run("set", "password", "x")).hasMessageContaining("which prompts for the password");
         assertThatThrownBy(() -> run("set", "hex", "maybe")).hasMessageContaining("invalid value \"maybe\" for hex");
