@@ -46,7 +46,7 @@ class ClusterSwitchTest {
                     + " insecure-transport",
             Owner.CONSOLE,
             "dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes"
-                    + " write-out compat hex expand debug history-values secret-words pager tunnel full dry-run");
+                    + " write-out compat hex expand debug history-values secret-words pager timing tunnel full dry-run");
 
     @TempDir
     private Path home;

@@ -238,4 +238,13 @@ class QuorateApplicationTest {
                         .as(words)
                         .isZero());
     }
+
+    @Test
+    void neitherACommandNorAScriptRunsTheStartUpFile() throws IOException {
+        Files.writeString(home.resolve("startup.quorate"), "nonsense\n");
+
+        assertThat(List.of(quorate("version"), quorate("-c", "version"), quorate()))
+                .containsOnly(0);
+        assertThat(streams.error()).isEmpty();
+    }
 }

@@ -32,6 +32,7 @@ public record Session(
      * @param dryRun shows what would change, but changes nothing
      * @param debug adds stack traces to failures
      * @param pager shows results that do not fit the screen page by page
+     * @param timing shows how long each command at the prompt took
      * @param expand writes tables with one cell per line
      * @param secrets which values are kept out of the history and the logs
      */
@@ -43,6 +44,7 @@ public record Session(
             boolean dryRun,
             boolean debug,
             boolean pager,
+            boolean timing,
             boolean expand,
             boolean full,
             SecretRule secrets,
@@ -55,6 +57,7 @@ public record Session(
                 false,
                 false,
                 true,
+                false,
                 false,
                 false,
                 SecretRule.DEFAULT,

@@ -141,6 +141,7 @@ public enum SettingName {
             ValueTypes.ON_OR_OFF,
             "true",
             "shows long results one page at a time; set to off to print them directly"),
+    TIMING("timing", Part.CONSOLE, ValueTypes.ON_OR_OFF, "false", "shows how long each command at the prompt took"),
     TUNNEL(
             "tunnel",
             Part.CONSOLE,
@@ -226,7 +227,7 @@ public enum SettingName {
             case DISCOVERY_SRV, DISCOVERY_SRV_NAME, INSECURE_DISCOVERY, INSECURE_TRANSPORT -> Owner.CLUSTER;
             case DIAL_TIMEOUT, COMMAND_TIMEOUT, KEEPALIVE_TIME, KEEPALIVE_TIMEOUT -> Owner.CONSOLE;
             case MAX_REQUEST_BYTES, MAX_RECV_BYTES, WRITE_OUT, COMPAT, HEX, EXPAND, DEBUG -> Owner.CONSOLE;
-            case HISTORY_VALUES, SECRET_WORDS, PAGER, TUNNEL, FULL, DRY_RUN -> Owner.CONSOLE;
+            case HISTORY_VALUES, SECRET_WORDS, PAGER, TIMING, TUNNEL, FULL, DRY_RUN -> Owner.CONSOLE;
         };
     }
 

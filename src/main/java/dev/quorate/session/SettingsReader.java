@@ -110,6 +110,7 @@ record SettingsReader(Function<SettingName, Optional<SettingValue>> values) {
                 flag(SettingName.DRY_RUN),
                 flag(SettingName.DEBUG),
                 flag(SettingName.PAGER),
+                flag(SettingName.TIMING),
                 flag(SettingName.EXPAND),
                 values.apply(SettingName.FULL).isPresent() && flag(SettingName.FULL),
                 SecretRule.of(word(SettingName.SECRET_WORDS), !flag(SettingName.HISTORY_VALUES)),

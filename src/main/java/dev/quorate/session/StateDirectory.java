@@ -44,6 +44,11 @@ public record StateDirectory(Path directory) {
         return directory.resolve("running");
     }
 
+    /** The operator's commands that run when the prompt opens. */
+    public Path startupFile() {
+        return directory.resolve("startup.quorate");
+    }
+
     public Path audit() {
         return directory.resolve("audit.jsonl");
     }

@@ -86,7 +86,8 @@ public record ScriptReader(CommandChecker lines) {
         return new ScriptOutline(lines, script);
     }
 
-    private static String text(Path file) {
+    /** @throws OperatorException if {@code file} cannot be read, or is not text */
+    public static String text(Path file) {
         return text(file.toString(), ScriptBytes.of(file));
     }
 

@@ -257,14 +257,26 @@ final class ConsoleReader extends LineReaderImpl {
         return lines.isEmpty() ? 0 : lines.getLast().columnLength();
     }
 
+    /** Makes the next text begin on a line of its own, after output that had no line end. */
+    void beginLine() {
+        if (!PlainReader.suits(terminal)) {
+            synchronized (terminal) {
+                terminal.writer().write(lineBreak(terminal.getColumns()));
+            }
+        }
+    }
+
+    @Override
+    protected boolean freshLine() {
+        terminal.writer().write(lineBreak(size.getColumns()));
+        return true;
+    }
+
     /**
      * Moves to a new line unless the cursor is at the beginning of one: a full line of spaces wraps only in the first case.
      */
-    @Override
-    protected boolean freshLine() {
-        int columns = size.getColumns();
-        terminal.writer().write(" ".repeat(Math.max(0, columns)) + "\r \r");
-        return true;
+    private static String lineBreak(int columns) {
+        return " ".repeat(Math.max(0, columns)) + "\r \r";
     }
 
     @Override

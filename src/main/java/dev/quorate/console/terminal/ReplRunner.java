@@ -2,6 +2,7 @@ package dev.quorate.console.terminal;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.DurationText;
 import dev.quorate.console.history.History;
 import dev.quorate.console.jobs.JobCommands;
 import dev.quorate.console.jobs.Jobs;
@@ -26,10 +27,13 @@ import dev.quorate.session.Protection;
 import dev.quorate.session.Session;
 import dev.quorate.session.StateDirectory;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.UserInterruptException;
@@ -71,17 +75,21 @@ public record ReplRunner(
         private final Fence fence = assistance.fence();
         private final Jobs jobs = surroundings.jobs();
         private final PromptStatements statements = surroundings.statements();
-        private final UnfinishedWork unfinished =
-                new UnfinishedWork(StateDirectory.of(surroundings.environment()).running(), fence);
+        private final StateDirectory stateDirectory = StateDirectory.of(surroundings.environment());
+        private final UnfinishedWork unfinished = new UnfinishedWork(stateDirectory.running(), fence);
         private final OwnCertificate certificate = new OwnCertificate();
         private volatile Optional<CommandStreams> running = Optional.empty();
         private int failures;
+
+        /** False while the start-up file runs. */
+        private boolean prompting;
 
         Console(Terminal terminal, TerminalStyle style) throws IOException {
             this.terminal = terminal;
             this.style = style;
             this.reader = new ConsoleReader(
                     terminal, assistance, lines, style, new Editor(terminal, surroundings.environment()));
+            EditingMode.configure(reader, surroundings.environment());
             this.questions = new TerminalQuestions(terminal, () -> running);
             this.painter = new PromptPainter(style);
             this.watch = new HealthWatch(
@@ -96,6 +104,9 @@ public record ReplRunner(
         int run() {
             surroundings.questions().become(questions);
             surroundings.recording().attach(statements);
+            new StartupFile(stateDirectory.startupFile(), line -> TerminalText.line(terminal, line))
+                    .run(typed -> run(typed, _ -> true));
+            prompting = true;
             if (history.entries().isEmpty()) {
                 Greeting.of(surroundings.sessions().standing()).forEach(line -> TerminalText.line(terminal, line));
             }
@@ -233,9 +244,14 @@ public record ReplRunner(
                         "not run: *** replaces a value that the history did not save; type the real value instead");
                 return new Outcome(ExitCode.BAD_ARGUMENTS.status(), false);
             }
+            return run(typed, commands -> pastes.allows(typed, commands));
+        }
+
+        /** @param allowed is asked before the commands of {@code typed} run */
+        private Outcome run(String typed, Predicate<List<SourceText>> allowed) {
             Lexed plain = Lexer.lexTyped(typed);
             if (plain.faults().isEmpty() && PromptStatements.areAmong(plain.lines())) {
-                return pastes.allows(typed, plain.lines()) ? runStatements(typed, plain) : Outcome.DONE;
+                return allowed.test(plain.lines()) ? runStatements(typed, plain) : Outcome.DONE;
             }
             Optional<Lexed> filled = plain.faults().isEmpty() ? statements.filled(typed) : Optional.empty();
             Lexed lexed = filled.orElse(plain);
@@ -245,7 +261,7 @@ public record ReplRunner(
                 return refused.get();
             }
             List<SourceText> lines = lexed.lines();
-            return pastes.allows(typed, lines) ? runAll(lines, filled.isPresent()) : Outcome.DONE;
+            return allowed.test(lines) ? runAll(lines, filled.isPresent()) : Outcome.DONE;
         }
 
         /** Runs lines that were typed or pasted together, until one fails. */
@@ -308,12 +324,27 @@ public record ReplRunner(
             CommandStreams lineStreams = new CommandStreams(terminal, style, surroundings.environment());
             Streams streams = lineStreams.streams(questions, surroundings.questions());
             running = Optional.of(lineStreams);
+            boolean timed = prompting && isTiming();
+            long begin = System.nanoTime();
             Outcome outcome = new Foreground(terminal, history.safe(line.text()), lineStreams)
                     .run(() -> run.apply(streams, lineStreams));
             lineStreams.status().show("");
             running = Optional.empty();
             passwords.ended(outcome);
+            if (timed && isTiming() && !outcome.leave()) {
+                showTime(Duration.ofNanos(System.nanoTime() - begin));
+            }
             return outcome;
+        }
+
+        private boolean isTiming() {
+            return surroundings.sessions().standing().options().timing();
+        }
+
+        private void showTime(Duration took) {
+            String millis = String.format(Locale.ROOT, "%.1f ms", took.toNanos() / 1e6);
+            reader.beginLine();
+            TerminalText.line(terminal, "Time: " + (took.toSeconds() == 0 ? millis : DurationText.seconds(took)));
         }
 
         private boolean isLongChange(SourceText line) {

@@ -392,4 +392,50 @@ class ReplIT extends SharedConsole {
             assertThat(screen.cellsOf("NOSPACE")).hasSize(7).noneMatch(Screen.Cell::red);
         }
     }
+
+    @Test
+    void theStartUpFileRunsUntilACommandFails(@TempDir Path own) throws Exception {
+        Files.writeString(own.resolve("startup.quorate"), """
+            # mine
+            let last = 'two'
+            for word in one $last
+              echo $word
+            end
+            nonsense
+            echo never
+            """);
+
+        try (TerminalDriver other =
+                console(own).environment("QUORATE_TIMING", "on").start()) {
+            String start = other.awaitCursorLine(PROMPT).text();
+            other.enter("echo $last kept");
+
+            assertThat(start)
+                    .containsSubsequence("[one]", "[two]", "unknown command", "start-up file stopped at line 6")
+                    .doesNotContain("[never]", "Time:");
+            other.await("[two][kept]");
+        }
+    }
+
+    @Test
+    void takesViModeFromInputrcAndShowsTheTimeOfACommand(@TempDir Path own) throws Exception {
+        Path inputrc = Files.writeString(own.resolve("inputrc"), """
+            set editing-mode vi
+            $if Bash
+            set editing-mode emacs
+            $endif
+            set keymap vi-command
+            "o": beginning-of-history
+            """);
+
+        try (TerminalDriver other = console(own)
+                .environment("INPUTRC", inputrc.toString())
+                .environment("QUORATE_TIMING", "on")
+                .start()) {
+            other.awaitCursorLine(PROMPT);
+            other.type("echo one two\u001bbcwsix").press(Key.ENTER);
+
+            assertThat(other.await(" ms").text()).containsPattern("\\[one]\\[six]\nTime: [\\d.]+ ms");
+        }
+    }
 }

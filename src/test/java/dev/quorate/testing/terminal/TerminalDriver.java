@@ -73,6 +73,7 @@ public final class TerminalDriver implements AutoCloseable {
             environment.put("NO_COLOR", null);
             environment.put("PAGER", null);
             environment.put("LESS", null);
+            environment.put("INPUTRC", "/dev/null");
         }
 
         public Builder size(int newColumns, int newRows) {
