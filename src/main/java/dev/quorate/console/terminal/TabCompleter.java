@@ -16,7 +16,7 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStyle;
 import org.springframework.shell.core.command.completion.CompletionProposal;
 
-/** Passes proposals to the line reader. */
+/** Passes proposals to the line reader. An empty line gets only the everyday commands. */
 record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style) implements Completer {
 
     private static final int MIN_DESCRIPTION = 8;
@@ -30,12 +30,14 @@ record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style)
         if (typed == null) {
             return;
         }
-        Completions proposals = fence.guard(() -> completion.apply(new LineContext(typed)), Completions.NONE);
+        Completions found = fence.guard(() -> completion.apply(new LineContext(typed)), Completions.NONE);
+        boolean empty = line.line().isBlank();
+        List<CompletionProposal> proposals = found.stream()
+                .filter(proposal -> !empty || EverydayCommand.anyBeginsWith(proposal.value()))
+                .toList();
         int directory = commonDirectory(proposals);
-        boolean commands = line.line().isBlank();
         // Without descriptions, the list is shown in columns.
-        boolean described =
-                !commands && proposals.size() < reader.getTerminal().getSize().getRows();
+        boolean described = proposals.size() < reader.getTerminal().getSize().getRows();
         int column = 2
                 + proposals.stream()
                         .mapToInt(proposal -> DisplayWidth.of(name(proposal, directory)))
@@ -48,18 +50,14 @@ record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style)
                     described ? Objects.toString(proposal.description(), "") : "",
                     column,
                     TerminalText.width(reader.getTerminal()));
-            candidates.add(new Candidate(
-                    proposal.value(),
-                    shown,
-                    commands ? heading(proposal) : null,
-                    null,
-                    null,
-                    null,
-                    proposal.complete(),
-                    order++));
+            candidates.add(
+                    new Candidate(proposal.value(), shown, null, null, null, null, proposal.complete(), order++));
         }
-        if (!proposals.all() && !candidates.isEmpty()) {
-            candidates.add(more(line.word(), proposals.stale(), order));
+        String dots = style.choose("…", "...");
+        if (empty) {
+            candidates.add(more(line.word(), dots + " for the others, type a letter or run help all", order));
+        } else if (!found.all() && !candidates.isEmpty()) {
+            candidates.add(more(line.word(), found.stale() ? "(stale)" : dots, order));
         }
     }
 
@@ -73,11 +71,6 @@ record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style)
             }
         }
         return end;
-    }
-
-    /** JLine makes every column as wide as the longest heading. */
-    private static String heading(CompletionProposal command) {
-        return EverydayCommand.anyBeginsWith(command.value()) ? "Everyday" : "Other";
     }
 
     private static String name(CompletionProposal proposal, int directory) {
@@ -102,7 +95,7 @@ record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style)
      * Shows that there are more proposals, or newer ones. This entry also stops the reader from inserting a beginning that only the listed
      * ones share.
      */
-    private Candidate more(String typed, boolean stale, int order) {
-        return new Candidate(typed, stale ? "(stale)" : style.choose("…", "..."), null, null, null, null, false, order);
+    private static Candidate more(String typed, String shown, int order) {
+        return new Candidate(typed, shown, null, null, null, null, false, order);
     }
 }

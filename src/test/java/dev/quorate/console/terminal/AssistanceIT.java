@@ -40,8 +40,10 @@ class AssistanceIT extends SharedConsole {
     }
 
     @Test
-    void tabAtAnEmptyPromptShowsEverydayCommandsFirstInColumns() throws Exception {
-        assertThat(console.press(Key.TAB).await("Other").text()).containsPattern("Everyday\\s+.*member +put");
+    void tabAtAnEmptyPromptShowsTheEverydayCommandsAndHowToFindTheOthers() throws Exception {
+        assertThat(console.press(Key.TAB).await("help all").text())
+                .containsSubsequence("get", "(Gets a key)", "member", "put", "type a letter")
+                .doesNotContain("flood");
     }
 
     @Test
