@@ -1,7 +1,9 @@
 package dev.quorate.change.view;
 
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.MarkedLine;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
@@ -101,11 +103,11 @@ public record PlanView(
             out.words("<name> and <address> stand for the name and the address of each host.");
         }
         questions().forEach(out::words);
-        warnings().forEach(warning -> out.words("warning: " + warning));
+        warnings().forEach(warning -> out.words(MarkedLine.of("warning: " + warning, Emphasis.WARNING)));
         if (!out.decodes() || open.isEmpty() || !report.obstacles().none()) {
             out.words(summary());
         }
-        loss.ifPresent(statement -> out.words("If the plan runs, " + statement + "."));
+        loss.ifPresent(statement -> out.words(MarkedLine.of("If the plan runs, " + statement + ".", Emphasis.BAD)));
         hash.ifPresent(known -> out.words("To run exactly this plan, use --approve " + known.text()));
     }
 
@@ -150,7 +152,7 @@ public record PlanView(
         for (PlanRow row : rows(PlanRow.State.UNSEEN)) {
             if (!listedTargets.contains(row.target())) {
                 listedTargets.add(row.target());
-                out.words("cannot inspect " + row.target() + ": " + row.why());
+                out.words(MarkedLine.of("cannot inspect " + row.target() + ": " + row.why(), Emphasis.BAD));
                 row.changes().forEach(change -> show(change, out));
             }
         }
@@ -159,7 +161,8 @@ public record PlanView(
     private void refused(LineSink out) {
         for (AlikeRows alike : AlikeRows.of(rows(PlanRow.State.REFUSED), names)) {
             PlanRow row = alike.first();
-            out.words(StepDescription.of(row.step()).cannot(alike.targets()) + ": " + row.why());
+            out.words(MarkedLine.of(
+                    StepDescription.of(row.step()).cannot(alike.targets()) + ": " + row.why(), Emphasis.BAD));
             row.changes().forEach(change -> show(change, out));
         }
     }
@@ -186,7 +189,8 @@ public record PlanView(
         if (change instanceof Change.LineChange) {
             out.change("    " + change.text());
         } else {
-            out.words("    " + change.text());
+            out.words(MarkedLine.of(
+                    "    " + change.text(), change instanceof Change.LosingChange ? Emphasis.BAD : Emphasis.NONE));
         }
     }
 

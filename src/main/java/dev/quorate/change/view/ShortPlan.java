@@ -2,6 +2,7 @@ package dev.quorate.change.view;
 
 import dev.quorate.change.operation.UpdateClusterFile;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.RawText;
 import dev.quorate.kernel.output.Report;
 import dev.quorate.kernel.plan.Change;
@@ -45,7 +46,10 @@ public record ShortPlan(PlanHeading heading, PlanView plan) {
                 .with(Topic.WARNING, warnings());
         Report report = heading.report(summary.goal(), invocation).rows("Edits", heading.edits());
         for (Topic topic : Topic.values()) {
-            report.rows(topic.name().charAt(0) + topic.name().substring(1).toLowerCase(Locale.ROOT), all.about(topic));
+            report.rows(
+                    topic.name().charAt(0) + topic.name().substring(1).toLowerCase(Locale.ROOT),
+                    all.about(topic),
+                    emphasis(topic));
         }
         return obstacles().append(report).rows("Steps", plan.questions());
     }
@@ -53,7 +57,7 @@ public record ShortPlan(PlanHeading heading, PlanView plan) {
     /** For a plan that has nothing to do, or cannot run. */
     public Report withoutSteps(Invocation invocation) {
         return heading.report("", invocation)
-                .rows("Warning", StepOutcome.warnings(essential(false)))
+                .rows("Warning", StepOutcome.warnings(essential(false)), Emphasis.WARNING)
                 .append(obstacles())
                 .fact(plan.summary());
     }
@@ -61,7 +65,14 @@ public record ShortPlan(PlanHeading heading, PlanView plan) {
     private Report obstacles() {
         var text = new StringBuilder();
         plan.obstacles(bytes -> text.append(RawText.of(bytes)));
-        return Report.of(text.toString());
+        return Report.of(text.toString(), Emphasis.BAD);
+    }
+
+    private static Emphasis emphasis(Topic topic) {
+        if (topic == Topic.LOSES) {
+            return Emphasis.BAD;
+        }
+        return topic == Topic.WARNING ? Emphasis.WARNING : Emphasis.NONE;
     }
 
     private List<PlanRow> open() {

@@ -18,6 +18,7 @@ import dev.quorate.kernel.command.Values;
 import dev.quorate.kernel.output.LiveScreen;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.RawText;
+import dev.quorate.kernel.output.Report;
 import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.View;
 import dev.quorate.kernel.output.ViewWriter;
@@ -164,6 +165,11 @@ public final class CommandInvocation implements Invocation, ParsedValues {
     @Override
     public void note(String message) {
         streams.error().line(message);
+    }
+
+    @Override
+    public void tell(Report report) {
+        report.markedLines(!brief()).forEach(streams.error()::line);
     }
 
     @Override

@@ -2,11 +2,10 @@ package dev.quorate.console.run;
 
 import dev.quorate.base.files.BlockOutputStream;
 import dev.quorate.kernel.command.EtcdctlMode;
-import dev.quorate.kernel.output.Folding;
+import dev.quorate.kernel.output.MarkedLine;
 import dev.quorate.kernel.output.Palette;
 import dev.quorate.kernel.output.RawText;
 import dev.quorate.kernel.output.Surface;
-import dev.quorate.kernel.output.Visible;
 import dev.quorate.kernel.output.VisibleOutput;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -18,7 +17,6 @@ import java.io.OutputStream;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** The streams of the process. Nothing else opens them. */
 public final class StandardStreams {
@@ -41,13 +39,13 @@ public final class StandardStreams {
                 asEtcdctl ? Surface.PIPE : Surface.terminal(() -> columns(environment, files), () -> rows(files));
         Surface surface = files.isTerminal(1) ? ofTerminal : Surface.PIPE;
         OutputStream out = new BufferedOutputStream(new PipeAware(files.output()), BUFFER_BYTES);
+        Palette colours = asEtcdctl ? Palette.NONE : Palette.of(environment);
         if (surface.terminal()) {
-            Palette colours = Palette.of(environment);
             out = new VisibleOutput(out, () -> Thread.currentThread().isInterrupted(), colours);
         }
         boolean redraws =
                 !asEtcdctl && !environment.getOrDefault("TERM", "dumb").startsWith("dumb");
-        ErrorTalk error = new ErrorTalk(files, ofTerminal, redraws);
+        ErrorTalk error = new ErrorTalk(files, ofTerminal, colours, redraws);
         return new Streams(
                 in,
                 out,
@@ -101,26 +99,27 @@ public final class StandardStreams {
         private final OutputStream error;
         private final boolean terminal;
         private final Surface surface;
+        private final Palette colours;
         private final boolean redraws;
         private final StatusRow status = new StatusRow(this::draw);
         private boolean gone;
 
-        ErrorTalk(Descriptors files, Surface surface, boolean redraws) {
+        ErrorTalk(Descriptors files, Surface surface, Palette colours, boolean redraws) {
+            this.colours = colours;
             this.error = files.error();
             this.terminal = files.isTerminal(2);
             this.redraws = redraws;
             this.surface = surface;
         }
 
-        private String folded(String text) {
-            return text.lines()
-                    .flatMap(line -> Folding.paragraph(Visible.text(line), surface.width()).stream())
-                    .collect(Collectors.joining("\n"));
+        @Override
+        public void line(String text) {
+            line(MarkedLine.plain(text));
         }
 
         @Override
-        public void line(String text) {
-            status.replaceBy(() -> write((terminal ? folded(text) : text) + "\n"));
+        public void line(MarkedLine line) {
+            status.replaceBy(() -> write((terminal ? line.painted(colours, surface.width()) : line.text()) + "\n"));
         }
 
         @Override

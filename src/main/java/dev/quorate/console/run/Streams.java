@@ -1,5 +1,6 @@
 package dev.quorate.console.run;
 
+import dev.quorate.kernel.output.MarkedLine;
 import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.VisibleOutput;
 import java.io.InputStream;
@@ -51,6 +52,11 @@ public record Streams(
     @FunctionalInterface
     public interface Talk {
         void line(String text);
+
+        /** A terminal may show it in colour. */
+        default void line(MarkedLine line) {
+            line(line.text());
+        }
 
         /** Whether it leads to a terminal, rather than to a log. */
         default boolean terminal() {

@@ -10,6 +10,7 @@ import dev.quorate.console.run.StatusRow;
 import dev.quorate.console.run.Streams;
 import dev.quorate.kernel.command.TerminalMode;
 import dev.quorate.kernel.output.LiveScreen;
+import dev.quorate.kernel.output.MarkedLine;
 import dev.quorate.kernel.output.Pager;
 import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.VisibleOutput;
@@ -177,6 +178,14 @@ final class CommandStreams implements OperatorTerminal {
             if (!cutOff) {
                 status.replaceBy(() -> (text.isEmpty() ? Stream.of("") : text.lines())
                         .forEach(line -> TerminalText.line(terminal, line)));
+            }
+        }
+
+        @Override
+        public void line(MarkedLine line) {
+            waiting.end();
+            if (!cutOff) {
+                status.replaceBy(() -> TerminalText.line(terminal, line, style.palette()));
             }
         }
 

@@ -5,6 +5,7 @@ import dev.quorate.console.jobs.JobStatus;
 import dev.quorate.diagnosis.prompt.ClusterHealth;
 import dev.quorate.diagnosis.prompt.SeenHealth;
 import dev.quorate.kernel.output.Colour;
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.Visible;
 import dev.quorate.session.Login;
 import dev.quorate.session.Protection.State;
@@ -45,16 +46,16 @@ record PromptPainter(TerminalStyle terminalStyle) {
                     known -> seen(prompt, known), () -> prompt.append(terminalStyle.choose(" …", " ...")));
         }
         if (session.etcd().tls().skipVerify()) {
-            styled(prompt, terminalStyle.in(Colour.RED), " UNVERIFIED");
+            styled(prompt, terminalStyle.in(Emphasis.BAD), " UNVERIFIED");
         }
         if (session.options().assumeYes()) {
-            styled(prompt, terminalStyle.in(Colour.RED), " NO-QUESTIONS");
+            styled(prompt, terminalStyle.in(Emphasis.BAD), " NO-QUESTIONS");
         }
         facts.certificateDays().ifPresent(days -> certificate(prompt, days));
         protection(prompt, facts.protection());
         jobs(prompt, facts.jobs());
         if (facts.recording()) {
-            styled(prompt, terminalStyle.in(Colour.YELLOW), " RECORDING");
+            styled(prompt, terminalStyle.in(Emphasis.WARNING), " RECORDING");
         }
         boolean ownLine = columns > 0 && prompt.columnLength() > columns / 2;
         prompt.append(ownLine ? "\n" : " ");
@@ -85,7 +86,7 @@ record PromptPainter(TerminalStyle terminalStyle) {
     /** A protected context is red. Any other has a colour that depends only on its name. */
     private AttributedStyle contextStyle(PromptFacts facts) {
         if (!(facts.protection() instanceof State.Open)) {
-            return terminalStyle.in(Colour.RED).bold();
+            return terminalStyle.in(Emphasis.BAD);
         }
         return facts.session()
                 .cluster()
@@ -96,9 +97,9 @@ record PromptPainter(TerminalStyle terminalStyle) {
 
     private void certificate(AttributedStringBuilder prompt, long days) {
         if (days < 0) {
-            styled(prompt, terminalStyle.in(Colour.RED), " CERT-EXPIRED");
+            styled(prompt, terminalStyle.in(Emphasis.BAD), " CERT-EXPIRED");
         } else if (days < FEW_DAYS) {
-            styled(prompt, terminalStyle.in(Colour.YELLOW), " CERT " + (days == 0 ? "<1" : days) + "d");
+            styled(prompt, terminalStyle.in(Emphasis.WARNING), " CERT " + (days == 0 ? "<1" : days) + "d");
         }
     }
 
@@ -107,7 +108,7 @@ record PromptPainter(TerminalStyle terminalStyle) {
             prompt.append(" jobs=" + jobs.size());
         }
         if (jobs.stream().anyMatch(job -> job.state() == JobStatus.State.ASKING)) {
-            styled(prompt, terminalStyle.in(Colour.YELLOW), " ASKING");
+            styled(prompt, terminalStyle.in(Emphasis.WARNING), " ASKING");
         }
     }
 
@@ -123,8 +124,8 @@ record PromptPainter(TerminalStyle terminalStyle) {
     private void seen(AttributedStringBuilder prompt, SeenHealth seen) {
         switch (seen) {
             case ClusterHealth health -> state(prompt, health);
-            case SeenHealth.Silent silent -> styled(prompt, terminalStyle.in(Colour.RED), " NO-ANSWER");
-            case SeenHealth.LogIn logIn -> styled(prompt, terminalStyle.in(Colour.YELLOW), " NOT-LOGGED-IN");
+            case SeenHealth.Silent silent -> styled(prompt, terminalStyle.in(Emphasis.BAD), " NO-ANSWER");
+            case SeenHealth.LogIn logIn -> styled(prompt, terminalStyle.in(Emphasis.WARNING), " NOT-LOGGED-IN");
             case SeenHealth.NotPermitted denied -> prompt.append(" (" + Visible.text(denied.user()) + ")");
         }
     }
@@ -137,14 +138,14 @@ record PromptPainter(TerminalStyle terminalStyle) {
         styled(prompt, colour(health), votes);
         health.leader().ifPresent(leader -> prompt.append(" L=").append(Visible.line(leader)));
         if (!health.quorum()) {
-            styled(prompt, terminalStyle.in(Colour.RED), " NO-QUORUM");
+            styled(prompt, terminalStyle.in(Emphasis.BAD), " NO-QUORUM");
         }
         String word = health.diagnosis().condition().promptWord();
         if (!word.isEmpty() && !health.alarms().contains(word)) {
             styled(prompt, colour(health), " " + word);
         }
         for (String alarm : health.alarms()) {
-            styled(prompt, terminalStyle.in(Colour.RED), " " + Visible.line(alarm));
+            styled(prompt, terminalStyle.in(Emphasis.BAD), " " + Visible.line(alarm));
         }
     }
 
@@ -154,7 +155,7 @@ record PromptPainter(TerminalStyle terminalStyle) {
             case State.Locked locked ->
                 styled(prompt, terminalStyle.in(Colour.MAGENTA).bold(), " PROTECTED");
             case State.Unlocked unlocked ->
-                styled(prompt, terminalStyle.in(Colour.YELLOW), " UNLOCKED " + remaining(unlocked.left()));
+                styled(prompt, terminalStyle.in(Emphasis.WARNING), " UNLOCKED " + remaining(unlocked.left()));
         }
     }
 
@@ -165,11 +166,7 @@ record PromptPainter(TerminalStyle terminalStyle) {
     }
 
     private AttributedStyle colour(ClusterHealth health) {
-        return switch (health.diagnosis().severity()) {
-            case NOTE -> terminalStyle.in(Colour.GREEN);
-            case WARNING -> terminalStyle.in(Colour.YELLOW);
-            case BLOCKER -> terminalStyle.in(Colour.RED);
-        };
+        return terminalStyle.in(health.diagnosis().emphasis());
     }
 
     private void styled(AttributedStringBuilder prompt, AttributedStyle style, String text) {

@@ -1,7 +1,5 @@
 package dev.quorate.console.terminal;
 
-import dev.quorate.kernel.output.Colour;
-import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.KeyPress;
 import dev.quorate.kernel.output.LiveScreen;
 import dev.quorate.kernel.output.StyledLine;
@@ -18,7 +16,6 @@ import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
-import org.jline.utils.AttributedStyle;
 import org.jline.utils.Display;
 import org.jline.utils.InfoCmp.Capability;
 
@@ -104,26 +101,8 @@ final class TerminalScreen implements LiveScreen {
 
     private AttributedString painted(StyledLine line) {
         AttributedStringBuilder painted = new AttributedStringBuilder();
-        line.parts().forEach(part -> painted.styled(style(part.emphasis()), part.text()));
+        line.parts().forEach(part -> painted.styled(style.in(part.emphasis()), part.text()));
         return painted.toAttributedString().columnSubSequence(0, size.getColumns());
-    }
-
-    private AttributedStyle style(Emphasis emphasis) {
-        AttributedStyle plain = AttributedStyle.DEFAULT;
-        if (emphasis == Emphasis.MARKED) {
-            return plain.inverse();
-        }
-        if (!style.colour()) {
-            return plain;
-        }
-        return switch (emphasis) {
-            case NONE, MARKED -> plain;
-            case HEADING -> plain.bold();
-            case GOOD -> style.in(Colour.GREEN);
-            case WARNING -> style.in(Colour.YELLOW);
-            case BAD -> style.in(Colour.RED).bold();
-            case FAINT -> plain.faint();
-        };
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.quorate.console.terminal;
 
 import dev.quorate.kernel.output.Colour;
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.Palette;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -39,5 +40,16 @@ record TerminalStyle(boolean unicode, Palette palette) {
     /** Text in {@code colour}, or plain text without colours. */
     AttributedStyle in(Colour colour) {
         return colour() ? AttributedStyle.DEFAULT.foreground(colour.index(palette)) : AttributedStyle.DEFAULT;
+    }
+
+    AttributedStyle in(Emphasis emphasis) {
+        AttributedStyle style = emphasis.colour().map(this::in).orElse(AttributedStyle.DEFAULT);
+        if (emphasis == Emphasis.MARKED) {
+            return style.inverse();
+        }
+        if (emphasis == Emphasis.FAINT && colour()) {
+            return style.faint();
+        }
+        return emphasis.bold() && colour() ? style.bold() : style;
     }
 }

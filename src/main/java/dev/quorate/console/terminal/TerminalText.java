@@ -1,9 +1,8 @@
 package dev.quorate.console.terminal;
 
-import dev.quorate.kernel.output.Folding;
-import dev.quorate.kernel.output.Visible;
+import dev.quorate.kernel.output.MarkedLine;
+import dev.quorate.kernel.output.Palette;
 import java.io.PrintWriter;
-import java.util.stream.Collectors;
 import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp.Capability;
 
@@ -24,10 +23,11 @@ final class TerminalText {
 
     /** Writes {@code text}, wrapped between words. */
     static void line(Terminal terminal, String text) {
-        String wrapped = Visible.text(text)
-                .lines()
-                .flatMap(line -> Folding.paragraph(line, width(terminal)).stream())
-                .collect(Collectors.joining("\n"));
+        line(terminal, MarkedLine.plain(text), Palette.NONE);
+    }
+
+    static void line(Terminal terminal, MarkedLine line, Palette palette) {
+        String wrapped = line.painted(palette, width(terminal));
         PrintWriter writer = terminal.writer();
         synchronized (terminal) {
             writer.print(wrapped + "\n");

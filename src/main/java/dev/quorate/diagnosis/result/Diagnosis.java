@@ -5,6 +5,7 @@ import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.kernel.finding.Severity;
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.Tree;
 import java.util.List;
 import java.util.Set;
@@ -43,6 +44,11 @@ public record Diagnosis(
 
     public boolean healthy() {
         return condition == ClusterCondition.HEALTHY;
+    }
+
+    /** How its verdict is shown. What is unknown does not get the colour of a healthy cluster. */
+    public Emphasis emphasis() {
+        return healthy() && severity == Severity.NOTE ? Emphasis.GOOD : severity.emphasis();
     }
 
     /** The condition in words, as far as the causes and the steps bear it out. */

@@ -1,5 +1,6 @@
 package dev.quorate.kernel.finding;
 
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.Foldable;
 import dev.quorate.kernel.output.FoldedView;
 import dev.quorate.kernel.output.Report;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param ending what follows the findings in every form
  */
-public record FindingsReport(String verdict, FindingsView view, Report ending)
+public record FindingsReport(String verdict, Emphasis emphasis, FindingsView view, Report ending)
         implements ReportView, Foldable, TableView {
 
     private record Shared(Severity severity, String message, String remedy, Optional<String> id) {}
@@ -36,14 +37,19 @@ public record FindingsReport(String verdict, FindingsView view, Report ending)
                     .filter(name -> !name.isEmpty())
                     .distinct()
                     .collect(Collectors.joining(", "));
-            return finding.severity.word() + ": " + (where.isEmpty() ? "" : where + ": ") + finding.message
+            return (where.isEmpty() ? "" : where + ": ")
+                    + finding.message
                     + finding.id.map(word -> " [" + word + "]").orElse("");
         }
     }
 
     @Override
     public Report report() {
-        return Report.of(verdict).gap().append(listed(merged(), true)).gap().append(ending);
+        return Report.of(verdict, emphasis)
+                .gap()
+                .append(listed(merged(), true))
+                .gap()
+                .append(ending);
     }
 
     /**
@@ -58,9 +64,9 @@ public record FindingsReport(String verdict, FindingsView view, Report ending)
                 .count();
         int least = (int) Math.min(all.size(), Math.max(1, blockers));
         Stream<Report> fewer = IntStream.iterate(all.size(), shown -> shown >= least, shown -> shown - 1)
-                .mapToObj(shown -> Report.of(verdict).append(only(all.subList(0, shown))));
+                .mapToObj(shown -> Report.of(verdict, emphasis).append(only(all.subList(0, shown))));
         return Stream.concat(
-                        fewer, Stream.of(only(all.subList(0, least).reversed()).fact(verdict)))
+                        fewer, Stream.of(only(all.subList(0, least).reversed()).fact(verdict, emphasis)))
                 .map(ReportView::of);
     }
 
@@ -77,7 +83,9 @@ public record FindingsReport(String verdict, FindingsView view, Report ending)
         Report report = Report.empty();
         for (int index = 0; index < shown.size(); index++) {
             String remedy = shown.get(index).finding.remedy;
-            report.fact(shown.get(index).text());
+            Severity severity = shown.get(index).finding.severity;
+            report.tagged(
+                    severity.word() + ":", severity.emphasis(), shown.get(index).text());
             if (index + 1 == shown.size()
                     || !shown.get(index + 1).finding.remedy.equals(remedy)) {
                 report.next(remedy);

@@ -2,6 +2,7 @@ package dev.quorate.kernel.finding;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.Foldable;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Report;
@@ -79,6 +80,14 @@ public record FindingsView(String file, List<Finding> findings, String textIfEmp
         return counts.isEmpty() ? textIfEmpty : text + (file.isEmpty() ? "" : " in " + file);
     }
 
+    /** How a verdict on these findings is shown. */
+    public Emphasis emphasis() {
+        if (count(Severity.BLOCKER) > 0) {
+            return Emphasis.BAD;
+        }
+        return count(Severity.WARNING) > 0 ? Emphasis.WARNING : Emphasis.GOOD;
+    }
+
     private long count(Severity severity) {
         return findings.stream()
                 .filter(finding -> finding.severity() == severity)
@@ -126,7 +135,8 @@ public record FindingsView(String file, List<Finding> findings, String textIfEmp
     }
 
     private FindingsReport asReport() {
-        return new FindingsReport(findings.isEmpty() ? textIfEmpty : "Found " + summary() + ".", this, Report.empty());
+        return new FindingsReport(
+                findings.isEmpty() ? textIfEmpty : "Found " + summary() + ".", emphasis(), this, Report.empty());
     }
 
     @Override

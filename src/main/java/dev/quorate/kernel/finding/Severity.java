@@ -1,5 +1,6 @@
 package dev.quorate.kernel.finding;
 
+import dev.quorate.kernel.output.Emphasis;
 import java.util.Locale;
 
 /** How serious a finding is. */
@@ -14,5 +15,13 @@ public enum Severity {
     /** The name in lower case: {@code warning}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    public Emphasis emphasis() {
+        return switch (this) {
+            case NOTE -> Emphasis.NONE;
+            case WARNING -> Emphasis.WARNING;
+            case BLOCKER -> Emphasis.BAD;
+        };
     }
 }

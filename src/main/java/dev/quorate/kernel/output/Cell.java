@@ -4,10 +4,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** One cell of a table: the text that people read, and the value that programs get. IDs are text, because jq rounds 64-bit numbers. */
-public record Cell(String text, Tree value) {
+public record Cell(String text, Tree value, Emphasis emphasis) {
 
     /** No value. */
     public static final Cell NONE = new Cell("", new Tree.Null());
+
+    public Cell(String text, Tree value) {
+        this(text, value, Emphasis.NONE);
+    }
 
     public static Cell of(String text) {
         return new Cell(text, Tree.of(text));
@@ -36,6 +40,10 @@ public record Cell(String text, Tree value) {
     }
 
     public Cell shownAs(String other) {
-        return new Cell(other, value);
+        return new Cell(other, value, emphasis);
+    }
+
+    public Cell with(Emphasis other) {
+        return new Cell(text, value, other);
     }
 }

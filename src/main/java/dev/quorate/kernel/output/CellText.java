@@ -4,18 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The text of one cell, without control characters, in lines that a column may wrap further. */
-record CellText(List<String> lines) {
+record CellText(List<String> lines, Emphasis emphasis) {
 
     /** The width at which etcdctl's table library wraps cells. Longer words are not split. */
     private static final int ETCDCTL_WIDTH = 30;
 
     /** @param asEtcdctl whether to treat the text as one paragraph and wrap it as etcdctl's tables do */
-    static CellText of(String text, boolean asEtcdctl) {
+    static CellText of(String text, Emphasis emphasis, boolean asEtcdctl) {
         String harmless = Visible.text(text).replace("\t", "    ");
         if (asEtcdctl) {
-            return new CellText(filled(harmless));
+            return new CellText(filled(harmless), emphasis);
         }
-        return new CellText(harmless.lines().toList());
+        return new CellText(harmless.lines().toList(), emphasis);
     }
 
     int width() {

@@ -16,6 +16,10 @@ public final class Cells extends AbstractList<String> {
                 : row.stream().map(Cell::of).toList();
     }
 
+    static Emphasis emphasis(List<String> row, int index) {
+        return row instanceof Cells typed ? typed.cells.get(index).emphasis() : Emphasis.NONE;
+    }
+
     public static List<String> row(List<Cell> cells) {
         Cells row = new Cells();
         row.cells.addAll(cells);

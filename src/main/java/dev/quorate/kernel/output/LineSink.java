@@ -36,7 +36,16 @@ public interface LineSink {
 
     /** Writes a line that begins with + for an addition or - for a removal. A terminal may show it in colour. */
     default void change(String text) {
-        line(text);
+        line(MarkedLine.of(text, Emphasis.ofChange(text)));
+    }
+
+    /** Writes {@code text} with no line end. A terminal may show it in colour. */
+    default void write(String text, Emphasis emphasis) {
+        write(RawText.bytes(text));
+    }
+
+    default void words(MarkedLine line) {
+        words(line.text());
     }
 
     /** Writes a line of prose, which a terminal wraps between words. */
@@ -46,6 +55,10 @@ public interface LineSink {
 
     default void line(String text) {
         line(RawText.bytes(text));
+    }
+
+    default void line(MarkedLine line) {
+        line(line.text());
     }
 
     /** Writes a line formatted by {@link String#format(String, Object...)}. */

@@ -20,8 +20,17 @@ public enum Palette {
         return terminal.matches(".*(256color|kitty|ghostty)|alacritty|foot") ? EXTENDED : BASIC;
     }
 
-    /** The escape sequence that selects {@code colour} for text. */
-    String select(Colour colour) {
+    /** {@code text}, which must have no control characters, between the escape sequences for {@code emphasis}. */
+    String paint(String text, Emphasis emphasis) {
+        if (this == NONE || text.isEmpty()) {
+            return text;
+        }
+        String style = (emphasis.bold() ? "\u001b[1m" : "")
+                + emphasis.colour().map(this::select).orElse("");
+        return style.isEmpty() ? text : style + text + "\u001b[0m";
+    }
+
+    private String select(Colour colour) {
         return switch (this) {
             case NONE -> "";
             case BASIC -> "\u001b[3" + colour.index(this) + "m";

@@ -1,7 +1,9 @@
 package dev.quorate.kernel.output;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -23,9 +25,9 @@ public final class Report {
 
     private sealed interface Part {}
 
-    private record Text(String text, boolean wraps) implements Part {}
+    private record Text(MarkedLine line, boolean wraps) implements Part {}
 
-    private record Row(String label, String text) implements Part {}
+    private record Row(String label, String text, Emphasis emphasis) implements Part {}
 
     private record Grid(Table table) implements Part {}
 
@@ -41,29 +43,54 @@ public final class Report {
         return new Report().fact(verdict);
     }
 
+    public static Report of(String verdict, Emphasis emphasis) {
+        return new Report().fact(verdict, emphasis);
+    }
+
     /** A report without a verdict, which continues another one. */
     public static Report empty() {
         return new Report();
     }
 
     public Report fact(String text) {
-        text.lines().filter(line -> !line.isBlank()).forEach(line -> add(new Text(line, true)));
+        return fact(text, Emphasis.NONE);
+    }
+
+    public Report fact(String text, Emphasis emphasis) {
+        text.lines()
+                .filter(line -> !line.isBlank())
+                .forEach(line -> add(new Text(MarkedLine.of(line, emphasis), true)));
+        return this;
+    }
+
+    /** A fact of which only the beginning stands out, such as {@code warning:}. */
+    public Report tagged(String tag, Emphasis emphasis, String text) {
+        List<String> lines = (" " + text).lines().toList();
+        add(new Text(new MarkedLine("", tag, lines.getFirst().stripTrailing(), emphasis), true));
+        lines.stream().skip(1).forEach(this::fact);
         return this;
     }
 
     /** A line that is not wrapped on standard output, so that it can be copied. */
     public Report verbatim(String line) {
-        return add(new Text(line, false));
+        return add(new Text(MarkedLine.plain(line), false));
     }
 
     /** @param label one or two words, the first with a capital; it is shown once for rows that follow each other */
     public Report row(String label, String text) {
-        text.lines().filter(line -> !line.isBlank()).forEach(line -> add(new Row(label, line)));
-        return this;
+        return rows(label, List.of(text));
     }
 
+    /** Lines of a diff get their colours. */
     public Report rows(String label, List<String> texts) {
-        texts.forEach(text -> row(label, text));
+        return rows(label, texts, Emphasis.NONE);
+    }
+
+    public Report rows(String label, List<String> texts, Emphasis emphasis) {
+        texts.stream()
+                .flatMap(String::lines)
+                .filter(line -> !line.isBlank())
+                .forEach(line -> add(new Row(label, line, emphasis)));
         return this;
     }
 
@@ -118,9 +145,30 @@ public final class Report {
 
     /** The lines, not wrapped. */
     public List<String> lines(boolean full) {
+        return markedLines(full).stream().map(MarkedLine::text).toList();
+    }
+
+    /** The same lines, with what stands out in them. */
+    public List<MarkedLine> markedLines(boolean full) {
         var text = new StringBuilder();
-        write(bytes -> text.append(RawText.of(bytes)), full ? Surface.PIPE.inFull() : Surface.PIPE);
-        return text.toString().lines().toList();
+        Map<String, MarkedLine> marked = new HashMap<>();
+        LineSink collector = new LineSink() {
+            @Override
+            public void write(byte[] bytes) {
+                text.append(RawText.of(bytes));
+            }
+
+            @Override
+            public void words(MarkedLine line) {
+                marked.put(line.text(), line);
+                line(line);
+            }
+        };
+        write(collector, full ? Surface.PIPE.inFull() : Surface.PIPE);
+        return text.toString()
+                .lines()
+                .map(line -> marked.getOrDefault(line, MarkedLine.plain(line)))
+                .toList();
     }
 
     void write(LineSink out, Surface surface) {
@@ -154,11 +202,15 @@ public final class Report {
         String previous = "";
         for (Part part : block) {
             switch (part) {
-                case Text text when text.wraps() -> out.words(text.text());
-                case Text text -> out.line(text.text());
+                case Text text when text.wraps() -> out.words(text.line());
+                case Text text -> out.line(text.line());
                 case Row row -> {
                     String label = row.label().equals(previous) ? "" : row.label();
-                    out.words("  " + label + " ".repeat(width - label.length() + 2) + row.text());
+                    String lead = "  " + label + " ".repeat(width - label.length() + 2);
+                    out.words(
+                            row.emphasis() == Emphasis.NONE
+                                    ? new MarkedLine(lead, row.text(), "", Emphasis.ofChange(row.text()))
+                                    : MarkedLine.of(lead + row.text(), row.emphasis()));
                 }
                 case Grid grid -> new TableRenderer(out, surface, TableBorder.of(out.compat())).write(grid.table());
                 case Gap _ -> out.line("");

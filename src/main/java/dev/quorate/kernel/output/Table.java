@@ -92,11 +92,13 @@ public record Table(
     /** The same table with other texts in {@code column}, for people only. */
     public Table withCells(String column, UnaryOperator<String> reworded) {
         int index = columns.indexOf(column);
-        Iterable<List<String>> changed = new MappedRows<>(
-                rows,
-                row -> IntStream.range(0, row.size())
-                        .mapToObj(each -> each == index ? reworded.apply(row.get(each)) : row.get(each))
-                        .toList());
+        Iterable<List<String>> changed = new MappedRows<>(rows, row -> {
+            List<Cell> cells = new ArrayList<>(Cells.of(row));
+            if (index >= 0) {
+                cells.set(index, cells.get(index).shownAs(reworded.apply(row.get(index))));
+            }
+            return Cells.row(cells);
+        });
         return new Table(columns, changed, alignment, caption, expendable);
     }
 

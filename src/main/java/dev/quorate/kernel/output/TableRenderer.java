@@ -92,12 +92,14 @@ record TableRenderer(LineSink out, Surface surface, TableBorder border) {
 
     private static List<CellText> headings(Table table) {
         return table.columns().stream()
-                .map(column -> CellText.of(column.toUpperCase(Locale.ROOT), false))
+                .map(column -> CellText.of(column.toUpperCase(Locale.ROOT), Emphasis.NONE, false))
                 .toList();
     }
 
     private static List<CellText> cells(List<String> row, boolean asEtcdctl) {
-        return row.stream().map(cell -> CellText.of(cell, asEtcdctl)).toList();
+        return IntStream.range(0, row.size())
+                .mapToObj(index -> CellText.of(row.get(index), Cells.emphasis(row, index), asEtcdctl))
+                .toList();
     }
 
     /** {@code line} in the middle of {@code spaces}, which fill the rest of the column. */
@@ -159,16 +161,24 @@ record TableRenderer(LineSink out, Surface surface, TableBorder border) {
             }
             int height = Math.max(1, columns.stream().mapToInt(List::size).max().orElse(1));
             for (int line = 0; line < height; line++) {
-                line(columns, line, aligned);
+                line(cells, columns, line, aligned);
             }
         }
 
-        private void line(List<List<String>> columns, int line, BinaryOperator<String> aligned) {
+        private void line(List<CellText> cells, List<List<String>> columns, int line, BinaryOperator<String> aligned) {
             var text = new StringBuilder(border.vertical());
             for (int i = 0; i < columns.size(); i++) {
                 String cell = line < columns.get(i).size() ? columns.get(i).get(line) : "";
                 String spaces = " ".repeat(Math.max(0, widths[i] - DisplayWidth.of(cell)));
-                text.append(' ').append(aligned.apply(cell, spaces)).append(' ').append(border.vertical());
+                text.append(' ');
+                if (cells.get(i).emphasis() == Emphasis.NONE || cell.isEmpty()) {
+                    text.append(aligned.apply(cell, spaces));
+                } else {
+                    out.write(text.toString(), Emphasis.NONE);
+                    out.write(aligned.apply(cell, spaces), cells.get(i).emphasis());
+                    text.setLength(0);
+                }
+                text.append(' ').append(border.vertical());
             }
             out.line(text.toString());
         }
@@ -192,7 +202,10 @@ record TableRenderer(LineSink out, Surface surface, TableBorder border) {
                         .within(
                                 Math.max(1, surface.width() - label - 2),
                                 surface.expands() ? Integer.MAX_VALUE : MAX_LINES)) {
-                    out.line((name + " ".repeat(label - DisplayWidth.of(name) + 2) + line).stripTrailing());
+                    String gap = line.isBlank() ? "" : " ".repeat(label - DisplayWidth.of(name) + 2);
+                    out.write(name + gap, Emphasis.NONE);
+                    out.write(line.stripTrailing(), cells.get(i).emphasis());
+                    out.line("");
                     name = "";
                 }
             }

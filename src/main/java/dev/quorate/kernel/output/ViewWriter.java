@@ -166,15 +166,14 @@ public final class ViewWriter {
         }
 
         @Override
-        public void change(String text) {
-            if (!(out instanceof VisibleOutput terminal)) {
-                line(text);
+        public void write(String text, Emphasis emphasis) {
+            if (emphasis == Emphasis.NONE || !(out instanceof VisibleOutput terminal)) {
+                write(RawText.bytes(text));
                 return;
             }
             try {
                 buffer.flush();
-                terminal.change(RawText.bytes(text));
-                buffer.write('\n');
+                terminal.write(text, emphasis);
             } catch (IOException e) {
                 throw cannotWrite(e);
             }
@@ -208,8 +207,24 @@ public final class ViewWriter {
         }
 
         @Override
-        public void change(String text) {
-            sink.change(text);
+        public void write(String text, Emphasis emphasis) {
+            sink.write(surface.terminal() ? Visible.text(text) : text, emphasis);
+        }
+
+        @Override
+        public void words(MarkedLine line) {
+            if (line.emphasis() == Emphasis.NONE || !surface.terminal()) {
+                words(line.text());
+            } else {
+                line.folded(surface.width()).forEach(this::line);
+            }
+        }
+
+        @Override
+        public void line(MarkedLine line) {
+            write(line.before(), Emphasis.NONE);
+            write(line.marked(), line.emphasis());
+            line(line.after());
         }
     }
 }

@@ -18,8 +18,6 @@ public final class VisibleOutput extends BlockOutputStream {
     /** The size of one write. After an interruption, no more than this still reaches the terminal. */
     private static final int PIECE_BYTES = 4096;
 
-    private static final String PLAIN = "\u001b[0m";
-
     private final OutputStream out;
     private final BooleanSupplier interrupted;
     private final Palette colours;
@@ -34,7 +32,7 @@ public final class VisibleOutput extends BlockOutputStream {
 
     /**
      * @param interrupted whether the line was interrupted; checked before each write
-     * @param colours for added and removed lines
+     * @param colours for text that stands out
      */
     public VisibleOutput(OutputStream out, BooleanSupplier interrupted, Palette colours) {
         this(out, interrupted, colours, Optional.empty());
@@ -68,25 +66,13 @@ public final class VisibleOutput extends BlockOutputStream {
         }
     }
 
-    /** Writes a whole line, in green if it begins with + (added) and in red if it begins with - (removed). */
-    synchronized void change(byte[] line) throws IOException {
-        String colour = colourOf(line);
-        if (colour.isEmpty() || interrupted.getAsBoolean()) {
-            write(line);
-            return;
+    /** Writes {@code text} in the colour of {@code emphasis}. This is the only way for an escape sequence to pass. */
+    synchronized void write(String text, Emphasis emphasis) throws IOException {
+        if (interrupted.getAsBoolean()) {
+            throw new Interruption();
         }
         flush();
-        out.write(colour.getBytes(StandardCharsets.US_ASCII));
-        write(line);
-        out.write(PLAIN.getBytes(StandardCharsets.US_ASCII));
-    }
-
-    private String colourOf(byte[] line) {
-        String begin = new String(line, StandardCharsets.UTF_8).stripLeading();
-        if (begin.startsWith("+")) {
-            return colours.select(Colour.GREEN);
-        }
-        return begin.startsWith("-") ? colours.select(Colour.RED) : "";
+        out.write(colours.paint(Visible.text(text), emphasis).getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

@@ -40,9 +40,9 @@ class VisibleOutputTest {
     void whatIsGainedAndLostIsColouredWhereThatIsWanted() throws IOException {
         VisibleOutput coloured = new VisibleOutput(shown, interrupted::get, Palette.BASIC);
 
-        coloured.change(bytes("    + name: e1\u001b[2J"));
-        coloured.change(bytes("- name: e2"));
-        coloured.change(bytes("start etcd"));
+        coloured.write("    + name: e1\u001b[2J", Emphasis.ofChange("    + name"));
+        coloured.write("- name: e2", Emphasis.ofChange("- name"));
+        coloured.write("start etcd", Emphasis.ofChange("start etcd"));
         coloured.flush();
 
         assertThat(shown.toString(StandardCharsets.UTF_8))
@@ -51,7 +51,7 @@ class VisibleOutputTest {
 
     @Test
     void nothingIsColouredWhereThatIsNotWanted() throws IOException {
-        output.change(bytes("+ name: e1"));
+        output.write("+ name: e1", Emphasis.BAD);
         output.flush();
 
         assertThat(shown.toString(StandardCharsets.UTF_8)).isEqualTo("+ name: e1");

@@ -7,6 +7,7 @@ import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.FindingsReport;
 import dev.quorate.kernel.finding.FindingsView;
 import dev.quorate.kernel.finding.Severity;
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.Report;
 import java.util.List;
 
@@ -22,7 +23,12 @@ record DoctorScreen(String cluster, Assessment assessment, DoctorReport report) 
                     shorter.omitted().ifPresent(brief::fact);
                 })
                 .details(more -> CheckSummary.of(report).forEach(more::fact));
-        return new FindingsReport(verdict(findings), findings, ending);
+        return new FindingsReport(verdict(findings), emphasis(findings), findings, ending);
+    }
+
+    private Emphasis emphasis(FindingsView findings) {
+        Emphasis diagnosed = report.diagnosis().emphasis();
+        return diagnosed == Emphasis.BAD || findings.emphasis() == Emphasis.GOOD ? diagnosed : findings.emphasis();
     }
 
     private String verdict(FindingsView findings) {

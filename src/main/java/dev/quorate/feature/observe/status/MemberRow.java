@@ -7,6 +7,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.kernel.output.Cell;
 import dev.quorate.kernel.output.Cells;
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.time.Duration;
@@ -22,6 +23,9 @@ record MemberRow(MemberReadings readings, ClusterState cluster, Instant now) {
 
     static final List<String> COLUMNS =
             List.of("name", "endpoint", "role", "version", "db size", "in use", "lag", "latency", "alarms", "cert");
+
+    /** A certificate that is valid for longer needs no attention. */
+    static final int MANY_DAYS = 30;
 
     private static final String NONE = "-";
 
@@ -55,17 +59,18 @@ record MemberRow(MemberReadings readings, ClusterState cluster, Instant now) {
 
     List<String> cells() {
         MemberState state = state();
+        Emphasis failed = state.healthy() ? Emphasis.NONE : Emphasis.BAD;
         return new Cells()
-                .text(state.name())
+                .cell(Cell.of(state.name()).with(failed))
                 .cell(Cell.orNone(state.endpoint().map(endpoint -> Cell.of(endpoint.authority())), NONE))
-                .text(state.role().toString())
+                .cell(Cell.of(state.role().toString()).with(failed))
                 .cell(of(status -> Cell.of(status.version())))
                 .cell(of(status -> Cell.size(status.dbSize())))
                 .cell(of(status -> Cell.size(status.dbSizeInUse())))
                 .cell(Cell.orNone(lag().map(Cell::of), NONE))
                 .cell(of(_ -> Cell.duration(state.latency(), milliseconds(state.latency()))))
-                .text(alarmNames())
-                .cell(Cell.orNone(certificateDays().map(days -> Cell.of(days).shownAs(days(days))), NONE));
+                .cell(Cell.of(alarmNames()).with(Emphasis.BAD))
+                .cell(Cell.orNone(certificateDays().map(MemberRow::days), NONE));
     }
 
     String endpoint() {
@@ -80,8 +85,12 @@ record MemberRow(MemberReadings readings, ClusterState cluster, Instant now) {
         return alarms().stream().map(alarm -> alarm.type().name()).collect(Collectors.joining(" "));
     }
 
-    private static String days(long days) {
-        return days < 0 ? "expired" : days + " days";
+    /** The time that a certificate has left. */
+    static Cell days(long days) {
+        if (days < 0) {
+            return Cell.of(days).shownAs("expired").with(Emphasis.BAD);
+        }
+        return Cell.of(days).shownAs(days + " days").with(days > MANY_DAYS ? Emphasis.NONE : Emphasis.WARNING);
     }
 
     private static String milliseconds(Duration latency) {

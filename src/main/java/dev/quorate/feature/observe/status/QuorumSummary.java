@@ -47,12 +47,13 @@ final class QuorumSummary {
     static Report headline(String cluster, ClusterState state, Diagnosis diagnosis) {
         String votes = votes(state, diagnosis.severity() == Severity.BLOCKER);
         if (diagnosis.healthy()) {
-            return Report.of(cluster + " has a quorum: " + votes);
+            return Report.of(cluster + " has a quorum: " + votes, diagnosis.emphasis());
         }
         if (diagnosis.condition() == ClusterCondition.NO_QUORUM) {
-            return Report.of(diagnosis.headline(cluster) + ": " + votes);
+            return Report.of(diagnosis.headline(cluster) + ": " + votes, diagnosis.emphasis());
         }
-        return Report.of(diagnosis.headline(cluster) + ".").fact(votes);
+        return Report.of(diagnosis.headline(cluster) + ".", diagnosis.emphasis())
+                .fact(votes);
     }
 
     /** Without a quorum, it counts the members that respond, as the prompt does. */

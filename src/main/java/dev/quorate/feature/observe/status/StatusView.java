@@ -8,6 +8,7 @@ import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Outage;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.Caption;
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Report;
@@ -38,7 +39,7 @@ record StatusView(MembersReport found, List<MemberRow> rows, List<String> warnin
             row.problem().ifPresent(followsFromVerdict ? report::detail : report::fact);
         }
         addBackground(report);
-        warnings.forEach(report::fact);
+        warnings.forEach(warning -> report.fact(warning, Emphasis.WARNING));
         boolean split = found.diagnosis().outage() == Outage.TWO_CLUSTERS;
         return report.next((split ? "stop your clients, then run " : "")
                 + found.diagnosis().next());
@@ -137,9 +138,6 @@ record StatusView(MembersReport found, List<MemberRow> rows, List<String> warnin
                 .withExpendable(expendable());
     }
 
-    /** A certificate that is valid for longer needs no attention. */
-    private static final int MANY_DAYS = 30;
-
     /**
      * The columns to drop on a narrow terminal: first those without content, then those that matter least in an
      * emergency.
@@ -153,7 +151,8 @@ record StatusView(MembersReport found, List<MemberRow> rows, List<String> warnin
             expendable.add("cert");
         }
         expendable.addAll(List.of("in use", "latency"));
-        if (rows.stream().allMatch(row -> row.certificateDays().stream().allMatch(days -> days > MANY_DAYS))) {
+        if (rows.stream()
+                .allMatch(row -> row.certificateDays().stream().allMatch(days -> days > MemberRow.MANY_DAYS))) {
             expendable.add("cert");
         }
         expendable.addAll(List.of("lag", "version"));

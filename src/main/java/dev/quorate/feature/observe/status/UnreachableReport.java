@@ -7,6 +7,7 @@ import dev.quorate.cluster.advice.AdviceText;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Report;
@@ -89,9 +90,10 @@ record UnreachableReport(
         @Override
         public Report report() {
             Report report = Report.of(
-                    "The state of %s is unknown: %s.".formatted(found.cluster().orElse("etcd"), found.failure()));
+                    "The state of %s is unknown: %s.".formatted(found.cluster().orElse("etcd"), found.failure()),
+                    Emphasis.BAD);
             found.replies().forEach(reply -> report.fact("  " + withEndpoint(reply)));
-            warnings.forEach(report::fact);
+            warnings.forEach(warning -> report.fact(warning, Emphasis.WARNING));
             return report.next(found.hint().text())
                     .fact(
                             found.expired().isPresent()

@@ -5,6 +5,7 @@ import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.AdviceText;
 import dev.quorate.cluster.advice.Option;
 import dev.quorate.cluster.advice.RepairOptions;
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.Report;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,10 @@ public final class AdviceLines {
     static Report report(RepairOptions options) {
         Report report = Report.empty();
         List<String> commands = commands(options.steps());
+        List<String> losses = options.steps().stream()
+                .filter(step -> step.loss().writes())
+                .map(step -> new AdviceText(step).outcome())
+                .toList();
         String lead = Report.NEXT;
         for (Option each : options.all()) {
             Report steps = Report.empty();
@@ -48,7 +53,8 @@ public final class AdviceLines {
                 steps.append(
                         commands.stream().anyMatch(line::endsWith)
                                 ? Report.empty().verbatim(line)
-                                : Report.of(line));
+                                : Report.of(
+                                        line, losses.stream().anyMatch(line::endsWith) ? Emphasis.BAD : Emphasis.NONE));
             }
             if (each.isProcedure() && isFallback(each, options)) {
                 String folded = "%s%s: a procedure of %d manual steps; to see them, add --full"

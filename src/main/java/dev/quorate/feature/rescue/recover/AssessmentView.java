@@ -17,6 +17,7 @@ import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.output.Caption;
 import dev.quorate.kernel.output.Cell;
 import dev.quorate.kernel.output.Cells;
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.Foldable;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Report;
@@ -122,7 +123,7 @@ public record AssessmentView(Assessment assessment, boolean repairable) implemen
     @Override
     public Report report() {
         var parts = new DiagnosisReport(assessment);
-        return Report.of(parts.verdict())
+        return Report.of(parts.verdict(), diagnosis().emphasis())
                 .append(parts.facts())
                 .gap()
                 .append(parts.advice())
@@ -134,7 +135,7 @@ public record AssessmentView(Assessment assessment, boolean repairable) implemen
     @Override
     public Stream<View> shorter() {
         return Stream.of(ReportView.of(report().gap()
-                .fact(new DiagnosisReport(assessment).verdict())
+                .fact(new DiagnosisReport(assessment).verdict(), diagnosis().emphasis())
                 .fact("Scroll up for the causes and the next step.")));
     }
 
@@ -151,9 +152,11 @@ public record AssessmentView(Assessment assessment, boolean repairable) implemen
     }
 
     private List<String> row(MemberEvidence member) {
+        MemberCondition condition = assessment.conditionOf(member);
         return new Cells()
                 .text(member.name())
-                .text(assessment.conditionOf(member).text() + (member.votes() ? "" : " (learner)"))
+                .cell(Cell.of(condition.text() + (member.votes() ? "" : " (learner)"))
+                        .with(condition == MemberCondition.SERVES ? Emphasis.NONE : Emphasis.BAD))
                 .cell(member.host().map(host -> Cell.of(process(host))).orElse(Cell.NONE))
                 .cell(revision(member))
                 .cell(member.data().map(data -> Cell.of(data.lastTerm())).orElse(Cell.NONE))

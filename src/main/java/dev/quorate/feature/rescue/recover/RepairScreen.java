@@ -10,6 +10,7 @@ import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.rescue.recover.RepairView.Result;
 import dev.quorate.kernel.command.InnerCommands;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.Report;
 import dev.quorate.kernel.output.ReportView;
 import java.time.Duration;
@@ -53,9 +54,12 @@ final class RepairScreen {
         List<String> facts = report.facts().lines(invocation.full());
         String available = found.evidence().cluster() + " is available, but";
         if (healthy && facts.size() == 1) {
-            print(Report.of(available + " " + facts.getFirst().strip() + "."));
+            print(Report.of(available + " " + facts.getFirst().strip() + ".", Emphasis.WARNING));
         } else {
-            print(Report.of(healthy ? available + ":" : report.verdict()).append(report.facts()));
+            Report verdict = healthy
+                    ? Report.of(available + ":", Emphasis.WARNING)
+                    : Report.of(report.verdict(), found.diagnosis().emphasis());
+            print(verdict.append(report.facts()));
         }
     }
 
@@ -149,7 +153,8 @@ final class RepairScreen {
                     .next(Hint.AGAIN.text());
         }
         var report = new DiagnosisReport(last);
-        Report ending = Report.of(verdict(result)).append(isShown(last) ? Report.empty() : report.facts());
+        Report ending = Report.of(verdict(result), last.diagnosis().emphasis())
+                .append(isShown(last) ? Report.empty() : report.facts());
         if (result.end() == RepairEnd.HEALTHY) {
             return ending.append(
                     result.runs().isEmpty()
@@ -177,7 +182,7 @@ final class RepairScreen {
     private static Report runs(RepairView result) {
         return Report.empty()
                 .rows("Done", result.commands(Result.DONE))
-                .rows("Failed", result.commands(Result.FAILED))
+                .rows("Failed", result.commands(Result.FAILED), Emphasis.BAD)
                 .rows("Stopped", result.commands(Result.INTERRUPTED));
     }
 }
