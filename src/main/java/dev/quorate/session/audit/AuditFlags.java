@@ -4,6 +4,7 @@ import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -17,7 +18,11 @@ public final class AuditFlags {
             ValueType.of("file", Path::of).completing(CompletionKind.FILE),
             "the audit log (default: audit.jsonl in Quorate's state directory)");
     public static final Flag<Boolean> ALL =
-            Flag.bool("all", "include read-only commands, and every command that was run on a host");
+            Flag.bool("all", "include read-only commands, every step, and every command that was run on a host");
 
     private AuditFlags() {}
+
+    public static AuditQuery.Detail detail(Values values, AuditQuery.Detail usual) {
+        return values.get(ALL) ? AuditQuery.Detail.ALL : usual;
+    }
 }

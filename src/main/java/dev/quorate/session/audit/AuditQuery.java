@@ -16,10 +16,19 @@ import java.util.function.Consumer;
  * Selects entries of the audit log.
  *
  * @param cluster empty for all clusters
- * @param all whether to include lines that only read and single changes to hosts
  * @param limit maximum number of entries; the newest are kept
  */
-public record AuditQuery(Optional<String> cluster, Instant since, boolean all, int limit) {
+public record AuditQuery(Optional<String> cluster, Instant since, Detail detail, int limit) {
+
+    /** How much is shown. Each level includes those before it. */
+    public enum Detail {
+        /** The commands that can change something. */
+        COMMANDS,
+        /** Their plans and steps. */
+        STEPS,
+        /** Commands that only read, and single changes to hosts. */
+        ALL
+    }
 
     private record Position(Instant time, long number) {}
 
@@ -65,11 +74,12 @@ public record AuditQuery(Optional<String> cluster, Instant since, boolean all, i
     }
 
     private boolean matches(AuditEntry entry) {
-        boolean detail = switch (entry.event().kind()) {
-            case READ, HOST -> true;
-            case START, CHANGE, ASSESSMENT, PLAN, STEP, DONE -> false;
+        Detail needed = switch (entry.event().kind()) {
+            case START, CHANGE -> Detail.COMMANDS;
+            case ASSESSMENT, PLAN, STEP, DONE -> Detail.STEPS;
+            case READ, HOST -> Detail.ALL;
         };
-        return (all || !detail)
+        return needed.compareTo(detail) <= 0
                 && !entry.time().isBefore(since)
                 && cluster.map(entry.cluster()::equals).orElse(true);
     }

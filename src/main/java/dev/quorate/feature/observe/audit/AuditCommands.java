@@ -32,7 +32,7 @@ record AuditCommands(StateDirectory stateDirectory, CommandParser parser, Clock 
     private static final Flag<Optional<Duration>> SINCE = Flag.optional(
             "since", ValueTypes.DURATION, "show only entries from this period before now, such as 2h or 7d");
     private static final Flag<Integer> LIMIT = Flag.value(
-                    "limit", ValueTypes.COUNT, 50, "maximum number of entries; the newest are shown")
+                    "limit", ValueTypes.COUNT, 20, "maximum number of entries; the newest are shown")
             .shortName('n');
     private static final Flag<Optional<String>> HASH = Flag.optional(
             "hash",
@@ -45,6 +45,7 @@ record AuditCommands(StateDirectory stateDirectory, CommandParser parser, Clock 
                 CommandSpec.named("audit show", "Shows who changed what, according to the audit log")
                         .details("""
                         The audit log records every command, plan, step and change to a host that was made with this state directory. It has names, keys and paths, but no values, passwords or shell commands; *** marks what was removed. Times are in UTC.
+                        By default, only the commands that can change something are listed. To see their steps, add --all or run recover timeline.
                           audit show
                           audit show prod --since 2h --all""")
                         .arguments(ANY_CLUSTER)
@@ -61,7 +62,10 @@ record AuditCommands(StateDirectory stateDirectory, CommandParser parser, Clock 
     private void show(Invocation invocation) {
         Instant since = invocation.get(SINCE).map(clock.instant()::minus).orElse(Instant.MIN);
         AuditQuery query = new AuditQuery(
-                invocation.get(ANY_CLUSTER), since, invocation.get(AuditFlags.ALL), invocation.get(LIMIT));
+                invocation.get(ANY_CLUSTER),
+                since,
+                AuditFlags.detail(invocation, AuditQuery.Detail.COMMANDS),
+                invocation.get(LIMIT));
         invocation.print(new AuditView(query.on(file(invocation), parser, invocation::note)));
     }
 

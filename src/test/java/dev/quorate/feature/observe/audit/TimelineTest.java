@@ -126,11 +126,11 @@ class TimelineTest {
         Program.Result newest = program.run("audit", "show", "-n", "1");
 
         assertThat(newest.output()).hasLineCount(1).contains("ann, test, change, del a, 0");
-        assertThat(newest.error()).containsExactly("showing the last 1 of 9 entries; increase --limit to see more");
+        assertThat(newest.error()).containsExactly("showing the last 1 of 2 entries; increase --limit to see more");
         assertThat(program.run("audit", "show", "prod").output())
-                .contains("etcd3: start member")
-                .doesNotContain("status", "del a");
-        assertThat(program.run("audit", "show", "--all").output()).contains("read, status");
+                .hasLineCount(1)
+                .contains("cluster up --file");
+        assertThat(program.run("audit", "show", "--all").output()).contains("read, status", "etcd3: start member");
     }
 
     @Test
