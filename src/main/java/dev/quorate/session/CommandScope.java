@@ -17,16 +17,26 @@ public final class CommandScope implements AutoCloseable {
     private final Thread thread = Thread.currentThread();
     private final Session session;
     private final Consumer<String> notes;
+    private final boolean asks;
     private volatile boolean open = true;
 
     /** The output of an inner command may be hidden, so its notes go to the outer one. */
-    private CommandScope(Session session, Consumer<String> notes) {
+    private CommandScope(Session session, Consumer<String> notes, boolean asks) {
+        this.asks = asks;
         this.session = session;
         this.notes = outer != null && outer.thread.equals(thread) ? outer.notes : notes;
     }
 
     public static CommandScope open(Session session, Consumer<String> notes) {
-        CommandScope scope = new CommandScope(session, notes);
+        return enter(new CommandScope(session, notes, true));
+    }
+
+    /** For a part of a command that runs beside others, and so must not ask the operator. */
+    public static CommandScope openWithoutQuestions(Session session, Consumer<String> notes) {
+        return enter(new CommandScope(session, notes, false));
+    }
+
+    private static CommandScope enter(CommandScope scope) {
         CURRENT.set(scope);
         return scope;
     }
@@ -42,7 +52,7 @@ public final class CommandScope implements AutoCloseable {
     }
 
     public static boolean allowsQuestion() {
-        return ON_QUESTION.get() == null || current().isPresent();
+        return current().map(scope -> scope.asks).orElse(ON_QUESTION.get() == null);
     }
 
     public static void reportQuestion() {

@@ -147,6 +147,15 @@ public final class Connections implements AutoCloseable {
         return passwords.completeUnasked(sessions.standing()).map(this::client);
     }
 
+    /** A new client, which the caller closes. Fails if the operator would have to be asked for a password. */
+    public EtcdClient openUnasked(Session session) {
+        EtcdSettings settings = passwords
+                .completeUnasked(session)
+                .orElseThrow(() -> OperatorException.of(ExitCode.BAD_ARGUMENTS, "a password is required"));
+        requireWholeTls(settings.tls());
+        return clients.connect(settings);
+    }
+
     /** Keeps a typed password when the endpoints of its cluster change. */
     void keepPassword(Session before, Session next) {
         passwords.keep(before, next);

@@ -2,6 +2,7 @@ package dev.quorate.kernel.finding;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.Emphasis;
 import dev.quorate.kernel.output.Foldable;
 import dev.quorate.kernel.output.LineSink;
@@ -54,6 +55,16 @@ public record FindingsView(String file, List<Finding> findings, String textIfEmp
         return IntStream.range(0, findings.size())
                 .mapToObj(index -> form.apply(findings.get(index), id(index)))
                 .toList();
+    }
+
+    /** Ends a command that has printed these findings and declares {@link FailOnWarning#FLAG}. */
+    public void conclude(Invocation invocation) {
+        invocation.conclude(() -> {
+            requireNoBlocker();
+            if (count(Severity.WARNING) > 0) {
+                FailOnWarning.check(invocation, "found " + summary());
+            }
+        });
     }
 
     /** @throws OperatorException if something must be fixed, so that scripts stop */

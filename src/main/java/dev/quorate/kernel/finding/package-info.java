@@ -17,7 +17,7 @@
  *
  * FindingsView view = new FindingsView(CHECKS.findings(cluster), "all is well with " + cluster.name());
  * line.print(view);
- * view.requireNoBlocker();
+ * view.conclude(invocation);
  * }
  *
  * <p>The data for checks is gathered first, in parallel and with deadlines, and records what could not be determined.

@@ -107,6 +107,12 @@ public record Table(
         rows.forEach(row -> out.line(String.join(", ", row)));
     }
 
+    /** Like {@link #writeLines}, below a line with the headings. Not for results that etcdctl has too. */
+    public void writeHeadedLines(LineSink out) {
+        out.line(String.join(", ", withUpperCaseColumns().columns));
+        writeLines(out);
+    }
+
     /** Writes the rows in the {@code fields} format: {@code "COLUMN" : "cell"} lines, with an empty line after each row. */
     public void writeFields(LineSink out) {
         for (List<String> row : rows) {

@@ -9,6 +9,7 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.finding.FailOnWarning;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.FindingsView;
 import dev.quorate.model.spec.ClusterSpec;
@@ -54,7 +55,7 @@ public record ClusterFileCommands(ClusterChoice choice, NewCluster newCluster, N
                 declare("cluster lint", "Checks a cluster file for errors and bad practice")
                         .details(ClusterHelp.LINT)
                         .arguments(ClusterChoice.NAME)
-                        .flags(ClusterChoice.FILE, OFFLINE)
+                        .flags(ClusterChoice.FILE, OFFLINE, FailOnWarning.FLAG)
                         .runs(this::lint),
                 declare("quorum table", "Shows the quorum and failure tolerance of each cluster size")
                         .example("quorum table")
@@ -95,7 +96,7 @@ public record ClusterFileCommands(ClusterChoice choice, NewCluster newCluster, N
         FindingsView report =
                 report(invocation, choice.read(invocation), invocation.get(OFFLINE) ? NameResolver.OFF : resolver);
         invocation.print(report);
-        invocation.conclude(report::requireNoBlocker);
+        report.conclude(invocation);
     }
 
     private FindingsView report(Invocation invocation, ClusterDocument document, NameResolver names)

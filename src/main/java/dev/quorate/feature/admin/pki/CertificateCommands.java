@@ -11,6 +11,7 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.finding.FailOnWarning;
 import dev.quorate.kernel.finding.FindingsView;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRevocations;
@@ -94,7 +95,7 @@ record CertificateCommands(
 
     private void list(Invocation invocation) throws InterruptedException {
         if (invocation.get(SERVED)) {
-            invocation.print(served(invocation));
+            invocation.print(served(invocation).view());
         } else if (isOfOwner(invocation)) {
             printOfOwner(invocation, _ -> true);
         } else {
@@ -114,11 +115,11 @@ record CertificateCommands(
                 .ifPresent(invocation::note);
     }
 
-    private CertificateListView served(Invocation invocation) throws InterruptedException {
+    private ServedCertificates.Result served(Invocation invocation) throws InterruptedException {
         ServedCertificates.Result result =
                 new ServedCertificates(members, stores.clock()).probe(stores.authorities(invocation));
         result.remarks().forEach(invocation::note);
-        return result.view();
+        return result;
     }
 
     private boolean isOfOwner(Values values) {
@@ -134,8 +135,10 @@ record CertificateCommands(
     private CommandSpec expiring() {
         return CommandSpec.named("pki expiring", "Lists certificates that expire soon, including the CA certificate")
                 .example("pki expiring --within 30d")
+                .details(
+                        "With --fail-on-warning, the exit status is 1 if a certificate is listed, if none was found, or if --served gives a warning about a port.")
                 .group(GROUP)
-                .flags(PkiFlags.DIRECTORY, PkiFlags.WITHIN, SERVED)
+                .flags(PkiFlags.DIRECTORY, PkiFlags.WITHIN, SERVED, FailOnWarning.FLAG)
                 .runs(this::expiring);
     }
 
@@ -143,13 +146,20 @@ record CertificateCommands(
         Duration time = invocation.get(PkiFlags.WITHIN);
         Instant limit = stores.clock().instant().plus(time);
         if (invocation.get(SERVED)) {
-            printEnding(invocation, served(invocation), time);
+            ServedCertificates.Result served = served(invocation);
+            printEnding(invocation, served.view(), time);
+            checkEnding(invocation, served.view(), time);
+            served.remarks().forEach(remark -> FailOnWarning.check(invocation, remark));
         } else if (!isOfOwner(invocation)) {
             StoredCertificates stored = stored(invocation);
             stored.remark().ifPresent(invocation::note);
-            printEnding(invocation, stored.all(), time);
+            CertificateListView all = stored.all();
+            printEnding(invocation, all, time);
             notePending(invocation);
-        } else if (!printOfOwner(invocation, each -> !each.validity().notAfter().isAfter(limit))) {
+            checkEnding(invocation, all, time);
+        } else if (printOfOwner(invocation, each -> !each.validity().notAfter().isAfter(limit))) {
+            warnOfEnding(invocation, time);
+        } else {
             noteNone(invocation, time);
         }
     }
@@ -166,6 +176,18 @@ record CertificateCommands(
             noteNone(invocation, time);
         }
         invocation.print(ending);
+    }
+
+    private static void checkEnding(Invocation invocation, CertificateListView all, Duration time) {
+        if (all.rows().isEmpty()) {
+            FailOnWarning.check(invocation, "no certificate was checked");
+        } else if (!all.endingWithin(time).rows().isEmpty()) {
+            warnOfEnding(invocation, time);
+        }
+    }
+
+    private static void warnOfEnding(Invocation invocation, Duration time) {
+        FailOnWarning.check(invocation, "a certificate has expired or expires within " + DurationText.text(time));
     }
 
     private CommandSpec show() {
@@ -191,7 +213,12 @@ record CertificateCommands(
                 .example("pki verify root.crt root.key ca.crt")
                 .group(GROUP)
                 .arguments(CERTIFICATE, KEY, CA)
-                .flags(PkiFlags.DIRECTORY, PROFILE, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
+                .flags(
+                        PkiFlags.DIRECTORY,
+                        PROFILE,
+                        PassphraseFlags.FILE,
+                        PassphraseFlags.ENVIRONMENT,
+                        FailOnWarning.FLAG)
                 .runs(this::verify);
     }
 
@@ -200,7 +227,7 @@ record CertificateCommands(
         FindingsView findings = verification.of(
                 invocation.get(CERTIFICATE), invocation.get(KEY), () -> trusted(invocation), invocation.get(PROFILE));
         invocation.print(findings);
-        invocation.conclude(findings::requireNoBlocker);
+        findings.conclude(invocation);
     }
 
     /** The given CA, or else the PKI's own CA with the certificates it revoked. */
@@ -217,7 +244,7 @@ record CertificateCommands(
                         "pki lint", "Checks names, usages, keys, dates and file modes, and shows how to fix problems")
                 .group(GROUP)
                 .details(LINT_DETAILS)
-                .flags(PkiFlags.DIRECTORY, PkiFlags.CLUSTER_FILE)
+                .flags(PkiFlags.DIRECTORY, PkiFlags.CLUSTER_FILE, FailOnWarning.FLAG)
                 .flags(LintFlags.MEMBERS, LintFlags.CONFIGURATIONS, LintFlags.ETCD_VERSION, LintFlags.OFFLINE)
                 .runs(this::lint);
     }
@@ -231,7 +258,7 @@ record CertificateCommands(
         LintView result = new Lint(store, onHosts, stores.clock().instant()).check(learned);
         invocation.print(result);
         learned.notes().forEach(invocation::note);
-        invocation.conclude(result.findings()::requireNoBlocker);
+        result.findings().conclude(invocation);
     }
 
     private StoredCertificates stored(Values values) {

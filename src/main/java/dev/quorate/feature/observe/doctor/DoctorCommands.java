@@ -22,6 +22,7 @@ import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.finding.FailOnWarning;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.Session;
 import dev.quorate.session.health.ClusterProbe;
@@ -58,14 +59,15 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
                     It tries a login, a read, a watch and the JSON gateway. If the cluster is slow, it reports who loads it.
                     Members measure their network latency only every 30 s. To detect a recent slowdown, specify a longer period.
 
-                    The most serious findings are listed first. During an incident, standing warnings are listed only with --full or -w. The exit status is 1 if there is a blocker, or if an important check has failed, such as the comparison of the data.
-                    Each finding has an ID that you can pass to --mute. With -w prometheus, doctor writes metrics for the textfile collector of node_exporter, and its exit status is 0 regardless of the findings.
+                    The most serious findings are listed first. During an incident, standing warnings are listed only with --full or -w.
+                    The exit status is 1 if there is a blocker, or if an important check has failed, such as the comparison of the data. It is 2 if no endpoint responds. Warnings, such as one member of three that is down, give 0 unless you add --fail-on-warning.
+                    Each finding has an ID that you can pass to --mute. With -w prometheus, doctor writes metrics for the textfile collector of node_exporter, and its exit status is 0 regardless of the findings, unless you add --fail-on-warning.
 
                       doctor
                       doctor --period 30s
                       doctor --mute no-backup,known-bug
                       doctor -w prometheus""")
-                .flags(PERIOD, NO_HOSTS, MEASURE_DISK, MUTE, SudoFlags.FILE, SudoFlags.ENVIRONMENT)
+                .flags(PERIOD, NO_HOSTS, MEASURE_DISK, MUTE, FailOnWarning.FLAG, SudoFlags.FILE, SudoFlags.ENVIRONMENT)
                 .runs(this::examine));
     }
 
@@ -75,7 +77,12 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
         Depth.Level level = invocation.get(NO_HOSTS) ? Depth.Level.MEMBERS : Depth.Level.EVERYTHING;
         Assessment diagnosed = assessments.diagnose(invocation, Depth.of(level, invocation.get(PERIOD), timeouts()));
         if (invocation.format() == OutputFormat.PROMETHEUS) {
-            invocation.print(view(invocation, diagnosed));
+            DoctorView view = view(invocation, diagnosed);
+            invocation.print(view);
+            if (invocation.get(FailOnWarning.FLAG)) {
+                requireAnswer(diagnosed);
+                conclude(invocation, view, diagnosed);
+            }
             return;
         }
         noteUnfinished(invocation, diagnosed);
@@ -121,7 +128,11 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
             }
             CheckSummary.of(view.report()).forEach(invocation::note);
         }
-        invocation.conclude(view.findings()::requireNoBlocker);
+        conclude(invocation, view, diagnosed);
+    }
+
+    private static void conclude(Invocation invocation, DoctorView view, Assessment diagnosed) {
+        view.findings().conclude(invocation);
         if (!invocation.get(MUTE).contains(ClusterCondition.UNVERIFIED.id())) {
             requireVerified(diagnosed);
         }

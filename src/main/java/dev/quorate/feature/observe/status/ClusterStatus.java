@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.diagnosis.collect.MemberProbe;
 import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.reading.MemberReadings;
@@ -14,14 +15,17 @@ import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.OwnCertificate;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,9 +33,11 @@ import java.util.stream.Stream;
  * Gathers what {@code status} shows. This usually takes no longer than the dial timeout. Slow members get the command
  * timeout on top of that, and an election or a write that hangs five seconds.
  *
+ * @param client of the current session
  * @param backups of a cluster, by its name and ID
  */
-public record ClusterStatus(SharedServices shared, BiFunction<String, Long, KnownBackups> backups) {
+public record ClusterStatus(
+        SharedServices shared, Supplier<EtcdClient> client, BiFunction<String, Long, KnownBackups> backups) {
 
     /** Uses the session as later lines will see it, unless only this line has a login for the same cluster. */
     StatusReport probeFromNowOn() throws Exception {
@@ -44,14 +50,34 @@ public record ClusterStatus(SharedServices shared, BiFunction<String, Long, Know
                 && shared.resolver().selectionHint(shared.sessions().current()).isPresent();
     }
 
-    /** A warning about the connection, if there is one. */
-    Optional<String> warning() {
-        return shared.sessions().current().warning();
+    /** What this machine knows against the connection or the cluster. {@code asked} is when the probe began. */
+    List<String> warnings(StatusReport report, Instant asked) throws InterruptedException {
+        RecordWarnings records = shared.diagnosis().records();
+        List<String> warnings = new ArrayList<>();
+        shared.sessions().current().warning().ifPresent(warnings::add);
+        records.unfinished().forEach(operation -> warnings.add(operation.note()));
+        if (report instanceof MembersReport found) {
+            ClusterState state = found.state();
+            warnings.addAll(nonMembers(state));
+            records.retired(state)
+                    .or(() -> records.otherCluster(state))
+                    .or(() -> lostWrites(records, state, asked))
+                    .ifPresent(warnings::add);
+        }
+        return warnings;
+    }
+
+    /** Only the leader is sure to have applied all writes. */
+    private static Optional<String> lostWrites(RecordWarnings records, ClusterState state, Instant asked) {
+        Optional<MemberState> leader = state.split().isEmpty() ? state.leader() : Optional.empty();
+        return leader.flatMap(MemberState::status)
+                .flatMap(status -> leader.flatMap(MemberState::endpoint)
+                        .flatMap(endpoint -> records.noteRevision(endpoint, status.header(), state.listed(), asked)));
     }
 
     /** A note for each endpoint of the session that does not answer and that no member has, such as that of a removed one. */
-    List<String> nonMembers(ClusterState state) throws InterruptedException {
-        EtcdClient client = shared.connections().client();
+    private List<String> nonMembers(ClusterState state) throws InterruptedException {
+        EtcdClient client = client().get();
         Set<String> known = state.members().stream()
                 .flatMap(member -> Stream.concat(
                         member.endpoint().stream(),
@@ -75,7 +101,7 @@ public record ClusterStatus(SharedServices shared, BiFunction<String, Long, Know
     StatusReport probe() throws InterruptedException {
         Optional<String> cluster = shared.sessions().current().cluster();
         Timeouts timeouts = shared.sessions().current().etcd().timeouts();
-        EtcdClient client = shared.connections().client();
+        EtcdClient client = client().get();
         Instant asked = shared.clock().instant();
         long start = System.nanoTime();
         ProbeResult probed = ClusterProbe.forDiagnosis(client, timeouts);
@@ -91,7 +117,7 @@ public record ClusterStatus(SharedServices shared, BiFunction<String, Long, Know
                 List<MemberReadings> members =
                         new MemberProbe(client, timeouts, state, Depth.ENDPOINTS).readOnce(deadline);
                 shared.diagnosis().records().noteLastWrite(client, state);
-                KnownBackups known = backups(cluster, state);
+                KnownBackups known = backups(state.clusterId());
                 Readings readings = Readings.of(members, new Readings.Backups(known.saved(), known.continuous()));
                 yield new MembersReport(
                         cluster,
@@ -104,10 +130,14 @@ public record ClusterStatus(SharedServices shared, BiFunction<String, Long, Know
         };
     }
 
-    private KnownBackups backups(Optional<String> cluster, ClusterState state) throws InterruptedException {
-        return cluster.map(name -> backups.apply(name, state.clusterId()))
+    /** @param clusterId 0 if it is not known */
+    KnownBackups backups(long clusterId) throws InterruptedException {
+        return shared.sessions()
+                .current()
+                .cluster()
+                .map(name -> backups.apply(name, clusterId))
                 .orElse(KnownBackups.NONE)
-                .with(shared.backups().progress(state.clusterId(), shared.clock()));
+                .with(shared.backups().progress(clusterId, shared.clock()));
     }
 
     /**
@@ -132,10 +162,13 @@ public record ClusterStatus(SharedServices shared, BiFunction<String, Long, Know
     }
 
     private Optional<Instant> ownCertificateExpiry() {
+        return clientCertificateEnd().filter(shared.clock().instant()::isAfter);
+    }
+
+    Optional<Instant> clientCertificateEnd() {
         OwnCertificate own = new OwnCertificate();
         own.refresh(shared.sessions().current());
         return own.of(shared.sessions().current())
-                .map(certificate -> certificate.validity().notAfter())
-                .filter(shared.clock().instant()::isAfter);
+                .map(certificate -> certificate.validity().notAfter());
     }
 }

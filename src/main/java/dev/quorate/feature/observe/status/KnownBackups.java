@@ -36,6 +36,18 @@ record KnownBackups(
                 .toList();
     }
 
+    /** The age of the newest backup of any kind. */
+    Optional<Duration> age() {
+        return Stream.of(
+                        saved.map(this::since).stream(),
+                        schedule.flatMap(seen -> seen.age().map(since(seen.checked())::plus)).stream(),
+                        continuous.stream()
+                                .filter(backup -> backup.position().isPresent())
+                                .map(BackupProgress::lag))
+                .flatMap(ages -> ages)
+                .min(Duration::compareTo);
+    }
+
     private String text(SeenSchedule seen) {
         return "snapshot schedule, checked %s ago: %s%s"
                 .formatted(

@@ -44,9 +44,12 @@ record MemberRow(MemberReadings readings, ClusterState cluster, Instant now) {
 
     /** The whole days until its certificate expires; negative if it has expired. */
     Optional<Long> certificateDays() {
-        return readings.certificate()
-                .map(certificate -> Duration.between(now, certificate.expires()))
-                .map(left -> Math.floorDiv(left.toSeconds(), Duration.ofDays(1).toSeconds()));
+        return readings.certificate().map(certificate -> daysBetween(now, certificate.expires()));
+    }
+
+    static long daysBetween(Instant now, Instant end) {
+        return Math.floorDiv(
+                Duration.between(now, end).toSeconds(), Duration.ofDays(1).toSeconds());
     }
 
     /** Why it does not answer, or is not ready to serve clients. */

@@ -37,7 +37,7 @@ record MembersReport(
         return new StatusView(this, rows(), warnings);
     }
 
-    private List<MemberRow> rows() {
+    List<MemberRow> rows() {
         return readings.members().stream()
                 .map(member -> new MemberRow(member, state, now))
                 .toList();

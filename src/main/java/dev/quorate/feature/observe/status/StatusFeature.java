@@ -22,7 +22,7 @@ public record StatusFeature(SharedServices shared, BiFunction<String, Long, Opti
 
     @Override
     public List<CommandGroup> commands() {
-        return List.of(new StatusCommands(status(), shared.diagnosis().records()));
+        return List.of(new StatusCommands(status(), new SavedClusters(shared, this::backups)));
     }
 
     /** Prints the status of the cluster that later lines will use. A repair ends with its own verdict instead. */
@@ -33,7 +33,7 @@ public record StatusFeature(SharedServices shared, BiFunction<String, Long, Opti
     }
 
     private ClusterStatus status() {
-        return new ClusterStatus(shared, this::backups);
+        return new ClusterStatus(shared, () -> shared.connections().client(), this::backups);
     }
 
     private KnownBackups backups(String cluster, long id) {

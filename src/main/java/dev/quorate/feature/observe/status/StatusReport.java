@@ -7,7 +7,9 @@ import dev.quorate.kernel.finding.Severity;
 import dev.quorate.kernel.output.View;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The result of {@code status}. */
 sealed interface StatusReport permits MembersReport, UnreachableReport {
@@ -52,6 +54,18 @@ sealed interface StatusReport permits MembersReport, UnreachableReport {
             lines.add("next: " + found.next());
         }
         return lines;
+    }
+
+    /** What needs attention although the cluster works: its condition, or else the first of {@code warnings}. */
+    default Optional<String> warning(List<String> warnings) {
+        Diagnosis found = diagnosis();
+        if (!found.healthy()) {
+            return Optional.of(found.verdict());
+        }
+        Stream<String> causes = found.severity() == Severity.NOTE
+                ? Stream.empty()
+                : Stream.concat(found.causes().stream().map(Cause::text), Stream.of(found.verdict()));
+        return Stream.concat(warnings.stream(), causes).findFirst();
     }
 
     /** Why members do not answer or are not ready, one line each. */

@@ -185,7 +185,7 @@ record StatusView(MembersReport found, List<MemberRow> rows, List<String> warnin
 
     @Override
     public void lines(LineSink out) {
-        table().writeLines(out);
+        table().writeHeadedLines(out);
         caption().lines().forEach(out::line);
     }
 

@@ -47,7 +47,7 @@ record UnreachableReport(
                 : "unknown: no endpoint responded";
     }
 
-    private String failure() {
+    String failure() {
         if (handshakeFails()) {
             return "no TLS connection to a member could be established";
         }
@@ -153,7 +153,7 @@ record UnreachableReport(
 
         @Override
         public void lines(LineSink out) {
-            rows().forEach(row -> out.line(String.join(", ", row)));
+            table().writeHeadedLines(out);
             out.words(found.verdict());
             out.line(next());
         }

@@ -43,14 +43,15 @@ class StatusIT {
 
         assertThat(result.status()).isZero();
         assertThat(result.output().lines())
-                .hasSize(7)
+                .hasSize(8)
+                .startsWith("NAME, ENDPOINT, ROLE, VERSION, DB SIZE, IN USE, LAG, LATENCY, ALARMS, CERT")
                 .contains("not checked: whether the members have the same data; doctor compares it")
                 .anyMatch(line -> line.startsWith("recently started members: etcd"));
         assertThat(result.output().lines().filter(line -> line.contains(", leader, 3.5.")))
                 .hasSize(1);
         assertThat(result.output().lines().filter(line -> line.contains(", follower, 3.5.")))
                 .hasSize(2);
-        assertThat(result.output().lines().limit(3)).allMatch(line -> line.matches(".*, \\d+ days"));
+        assertThat(result.output().lines().skip(1).limit(3)).allMatch(line -> line.matches(".*, \\d+ days"));
         assertThat(result.output())
                 .containsPattern("revision 1; database 0 % full \\(\\d+ kB of 2.1 GB at etcd[123]\\)");
         assertThat(result.output())
@@ -87,6 +88,11 @@ class StatusIT {
         Result afterwards = program().run("doctor", "--period=100ms");
 
         assertThat(afterwards.status()).isZero();
+        assertThat(program()
+                        .run("doctor", "--period=100ms", "--fail-on-warning")
+                        .status())
+                .isOne();
+        assertThat(program().run("status", "--fail-on-warning").status()).isOne();
         assertThat(afterwards.output())
                 .contains(
                         "warning: the cluster cannot tolerate another failure", "warning: etcd3: ", "recover --hosts ");
@@ -197,5 +203,9 @@ class StatusIT {
         assertThat(put.output()).isEqualTo("OK\n");
         assertThat(elsewhere.status()).isNotZero();
         assertThat(elsewhere.output()).isEmpty();
+        assertThat(program.commandSucceeds("status --all").output().lines())
+                .last()
+                .asString()
+                .matches("prod, ok, 3/3, 3.5.\\d+, 0 %, \\d+ days, -, ");
     }
 }

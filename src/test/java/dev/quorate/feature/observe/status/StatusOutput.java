@@ -64,7 +64,7 @@ public final class StatusOutput {
         int rows = all.state().map(state -> state.members().size()).orElse(0);
         return out.toString(StandardCharsets.UTF_8)
                         .lines()
-                        .skip(rows)
+                        .skip(1 + rows)
                         .filter(line -> !line.startsWith("revision ") && !line.startsWith("etcd "))
                         .map(line -> line + "\n")
                         .collect(Collectors.joining())
