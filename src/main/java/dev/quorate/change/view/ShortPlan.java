@@ -65,7 +65,10 @@ public record ShortPlan(PlanHeading heading, PlanView plan) {
     private Report obstacles() {
         var text = new StringBuilder();
         plan.obstacles(bytes -> text.append(RawText.of(bytes)));
-        return Report.of(text.toString(), Emphasis.BAD);
+        Report report = Report.empty();
+        // The indented lines are remedies.
+        text.toString().lines().forEach(line -> report.fact(line, line.startsWith(" ") ? Emphasis.NONE : Emphasis.BAD));
+        return report;
     }
 
     private static Emphasis emphasis(Topic topic) {

@@ -29,9 +29,17 @@ record ClusterRow(
         Optional<Long> certificateDays,
         Optional<Duration> backupAge) {
 
-    static ClusterRow unknown(String name, String why, Optional<Long> certificateDays, Optional<Duration> backupAge) {
+    /** @param ownDays of the client certificate; many are not shown, because those of the members may expire sooner */
+    static ClusterRow unknown(String name, String why, Optional<Long> ownDays, Optional<Duration> backupAge) {
         return new ClusterRow(
-                name, "unknown", Severity.BLOCKER, why, Optional.empty(), Optional.empty(), certificateDays, backupAge);
+                name,
+                "unknown",
+                Severity.BLOCKER,
+                why,
+                Optional.empty(),
+                Optional.empty(),
+                ownDays.filter(days -> days <= MemberRow.MANY_DAYS),
+                backupAge);
     }
 
     static ClusterRow of(String name, MembersReport found, List<String> warnings, Optional<Long> ownDays) {
