@@ -61,10 +61,6 @@ class VisibleOutputTest {
         assertThat(Palette.of(Map.of())).isEqualTo(Palette.NONE);
     }
 
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
     @Test
     void nothingMoreIsWrittenOnceTheLineWasInterrupted() throws IOException {
         write("before");
