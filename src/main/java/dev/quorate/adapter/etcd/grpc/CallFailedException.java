@@ -56,6 +56,12 @@ final class CallFailedException extends Exception {
         return disconnected() || (status.getCode() == Status.Code.DEADLINE_EXCEEDED && !fromEtcd());
     }
 
+    /** Whether the answer exceeded the maximum size of this call, or the 2 GiB that a server can send. */
+    boolean answerWasTooLarge() {
+        return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
+                && (says("gRPC message exceeds maximum size") || says("trying to send message larger than max"));
+    }
+
     private boolean fromEtcd() {
         return says("etcdserver:");
     }

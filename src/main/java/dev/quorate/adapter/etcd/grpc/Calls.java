@@ -11,6 +11,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.reading.ReadScope;
 import dev.quorate.base.time.Sleeper;
+import io.grpc.CallOptions;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
 import java.time.Duration;
@@ -123,6 +124,13 @@ record Calls(
         return settings.timeouts().command();
     }
 
+    /** Refuses an answer that is far larger than a page before it is in memory. A lower limit of the operator stays. */
+    CallOptions forPage() {
+        int own = settings.limits().answerBytes();
+        return CallOptions.DEFAULT.withMaxInboundMessageSize(
+                own > 0 ? Math.min(own, RestOfRange.MAX_PAGE_BYTES) : RestOfRange.MAX_PAGE_BYTES);
+    }
+
     Duration dialTimeout() {
         return settings.timeouts().dial();
     }
@@ -184,7 +192,7 @@ record Calls(
         authentication.authenticate(headers, channel, deadline);
         long sent = System.nanoTime();
         try {
-            return UnaryCall.send(channel, rpc.method(), request, headers, deadline);
+            return UnaryCall.send(channel, rpc, request, headers, deadline);
         } catch (InterruptedException e) {
             if (System.nanoTime() - sent > OVERDUE.toNanos()) {
                 channels.suspect(channel.endpoint());
@@ -203,7 +211,7 @@ record Calls(
             Rpc<Q, A> rpc, Q request, ReadyChannel channel, Deadline deadline, CallFailedException noLeader)
             throws CallFailedException, InterruptedException {
         try {
-            return UnaryCall.send(channel, rpc.method(), request, headers(rpc), deadline);
+            return UnaryCall.send(channel, rpc, request, headers(rpc), deadline);
         } catch (CallFailedException e) {
             throw TokenAuthentication.needsLogin(e) ? noLeader : e;
         }

@@ -16,11 +16,13 @@ import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.etcd.TxnRequest;
 import dev.quorate.adapter.etcd.TxnResponse;
 import dev.quorate.adapter.etcd.UnexpectedResponse;
+import dev.quorate.base.failure.OperatorException;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.CompactionResponse;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.KVGrpc;
+import io.grpc.CallOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +48,7 @@ record GrpcKeys(Calls calls) implements Keys {
 
     @Override
     public RangePages pages(RangeRequest request) {
-        return new Paging(this::send, this::large, request).open();
+        return new Paging(this::send, this::page, this::large, request).open();
     }
 
     @Override
@@ -78,7 +80,25 @@ record GrpcKeys(Calls calls) implements Keys {
     }
 
     private PageSource large(RestOfRange all) {
-        return StreamedPages.open(calls, all, rest -> new FetchedPages(this::send, rest));
+        return StreamedPages.open(calls, all, rest -> new FetchedPages(this::page, rest));
+    }
+
+    /**
+     * The first keys of {@code request} that fit into a page. etcd limits an answer by keys and not by bytes, so only an
+     * attempt shows that large values follow small ones.
+     */
+    private io.etcd.jetcd.api.RangeResponse page(RangeRequest request) {
+        if (request.limit() == 1) {
+            return send(request);
+        }
+        try {
+            return send(request, calls.forPage());
+        } catch (OperatorException e) {
+            if (e.getCause() instanceof CallFailedException failure && failure.answerWasTooLarge()) {
+                return page(request.withLimit(Math.max(1, request.limit() / RestOfRange.GROWTH)));
+            }
+            throw e;
+        }
     }
 
     @Override
@@ -109,8 +129,12 @@ record GrpcKeys(Calls calls) implements Keys {
     }
 
     private io.etcd.jetcd.api.RangeResponse send(RangeRequest request) {
+        return send(request, CallOptions.DEFAULT);
+    }
+
+    private io.etcd.jetcd.api.RangeResponse send(RangeRequest request, CallOptions options) {
         io.etcd.jetcd.api.RangeResponse answer =
-                calls.call(request.serializable() ? LOCAL_RANGE : RANGE, Requests.range(request));
+                calls.call((request.serializable() ? LOCAL_RANGE : RANGE).with(options), Requests.range(request));
         boolean all = !request.countOnly() && request.bounds().isNone();
         if (all && answer.getCount() > 0 && answer.getKvsCount() == 0) {
             throw UnexpectedResponse.of(

@@ -12,10 +12,15 @@ import java.util.function.Function;
 /**
  * Reads a range in pages, all at the revision of the first.
  *
+ * @param whole answers a request in full
+ * @param fetch answers a request with the keys that fit into a page
  * @param large reads the rest of a range that turns out to be large
  */
 record Paging(
-        Function<RangeRequest, RangeResponse> fetch, Function<RestOfRange, PageSource> large, RangeRequest request) {
+        Function<RangeRequest, RangeResponse> whole,
+        Function<RangeRequest, RangeResponse> fetch,
+        Function<RestOfRange, PageSource> large,
+        RangeRequest request) {
 
     static final int FIRST_LIMIT = 64;
 
@@ -24,7 +29,7 @@ record Paging(
 
     RangePages open() {
         if (!divisible()) {
-            RangeResponse all = fetch.apply(request);
+            RangeResponse all = whole.apply(request);
             return new RangePages(
                     Responses.header(all.getHeader()),
                     all.getCount(),

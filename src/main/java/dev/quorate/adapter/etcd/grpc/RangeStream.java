@@ -5,7 +5,6 @@ import dev.quorate.base.failure.Interruption;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseOp;
-import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
 import java.time.Duration;
@@ -14,7 +13,8 @@ import java.util.Set;
 
 /**
  * A range that etcd sends in parts at one revision ({@code KV.RangeStream}, since 3.7), without counting the remaining
- * keys for each part. Older members, learners and proxies do not support it, and a stream ends with its connection: if
+ * keys for each part. Older members, learners and proxies do not support it, and a stream ends with its connection or at a
+ * part that is too large: if
  * one ends early, {@code Range} returns the rest or the error.
  */
 final class RangeStream implements AutoCloseable {
@@ -53,7 +53,7 @@ final class RangeStream implements AutoCloseable {
             }
             var message = Requests.range(request);
             TracedRequests.sent(Rpc.read(METHOD), message);
-            var stream = ResponseStream.open(start, METHOD, CallOptions.DEFAULT);
+            var stream = ResponseStream.open(start, METHOD, calls.forPage());
             stream.send(message);
             stream.finish();
             return Optional.of(new RangeStream(stream, channels, calls.commandTimeout()));

@@ -215,7 +215,7 @@ final class RunningWatch implements Watches.Watch {
      * status, which gRPC reports as INTERNAL.
      */
     private void endForGood(CallFailedException failure) {
-        boolean tooLarge = WatchStream.answerWasTooLarge(failure);
+        boolean tooLarge = failure.answerWasTooLarge();
         fragments |= tooLarge;
         if (!tooLarge) {
             interrupted = true;

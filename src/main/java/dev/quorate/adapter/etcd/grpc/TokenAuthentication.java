@@ -211,7 +211,7 @@ final class TokenAuthentication {
                 .build();
         try {
             AuthenticateResponse answer =
-                    UnaryCall.send(channel, AuthGrpc.getAuthenticateMethod(), request, headers, deadline);
+                    UnaryCall.send(channel, Rpc.read(AuthGrpc.getAuthenticateMethod()), request, headers, deadline);
             return answer.getToken();
         } catch (CallFailedException e) {
             if (e.says("etcdserver: authentication is not enabled")) {

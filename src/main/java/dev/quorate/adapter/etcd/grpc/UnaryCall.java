@@ -1,13 +1,13 @@
 package dev.quorate.adapter.etcd.grpc;
 
 import com.google.common.util.concurrent.ListenableFuture;
+import com.google.protobuf.MessageOrBuilder;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
@@ -19,13 +19,14 @@ final class UnaryCall {
 
     private UnaryCall() {}
 
-    static <Q, A> A send(ReadyChannel to, MethodDescriptor<Q, A> method, Q request, Metadata headers, Deadline deadline)
+    static <Q extends MessageOrBuilder, A> A send(
+            ReadyChannel to, Rpc<Q, A> rpc, Q request, Metadata headers, Deadline deadline)
             throws CallFailedException, InterruptedException {
         Sent sent = new Sent();
-        CallOptions options = CallOptions.DEFAULT.withDeadline(deadline).withStreamTracerFactory(sent);
+        CallOptions options = rpc.options().withDeadline(deadline).withStreamTracerFactory(sent);
         Channel channel =
                 ClientInterceptors.intercept(to.channel(), MetadataUtils.newAttachHeadersInterceptor(headers));
-        ListenableFuture<A> answer = ClientCalls.futureUnaryCall(channel.newCall(method, options), request);
+        ListenableFuture<A> answer = ClientCalls.futureUnaryCall(channel.newCall(rpc.method(), options), request);
         try {
             return answer.get();
         } catch (ExecutionException e) {

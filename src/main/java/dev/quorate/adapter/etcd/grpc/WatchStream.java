@@ -64,12 +64,6 @@ final class WatchStream implements AutoCloseable {
         return watch;
     }
 
-    /** Whether {@code failure} means that an answer exceeded the maximum size and must be requested in fragments. */
-    static boolean answerWasTooLarge(CallFailedException failure) {
-        return failure.status().getCode() == Status.Code.RESOURCE_EXHAUSTED
-                && failure.says("gRPC message exceeds maximum size");
-    }
-
     Endpoint endpoint() {
         return stream.endpoint();
     }

@@ -53,6 +53,18 @@ final class PagingTest {
     }
 
     @Test
+    void doesNotAskAgainForWhatDidNotFit() {
+        fill(9000, 10);
+        store.subMap("key05000", "key05020").replaceAll((_, _) -> 1_000_000);
+
+        assertThat(read(ALL)).isEqualTo(9000);
+        assertThat(asked).hasSizeLessThan(80);
+        assertThat(asked.stream().filter(request -> request.limit() > 1024))
+                .filteredOn(request -> request.range().key().text().compareTo("key05000") < 0)
+                .hasSize(1);
+    }
+
+    @Test
     void neverAsksForMoreThanTheLimit() {
         fill(500, 100);
 
@@ -86,6 +98,7 @@ final class PagingTest {
     void throwsWhatALaterPageFailedWith() {
         fill(100, 100);
         Paging failing = new Paging(
+                this::answer,
                 request -> {
                     if (request.revision() > 0) {
                         throw OperatorException.of(ExitCode.ERROR, "compacted meanwhile");
@@ -112,7 +125,14 @@ final class PagingTest {
     }
 
     private Paging paging(RangeRequest request) {
-        return new Paging(this::answer, rest -> new FetchedPages(this::answer, rest), request);
+        return new Paging(this::answer, this::page, rest -> new FetchedPages(this::page, rest), request);
+    }
+
+    private RangeResponse page(RangeRequest request) {
+        RangeResponse page = answer(request);
+        return page.getSerializedSize() > RestOfRange.MAX_PAGE_BYTES
+                ? page(request.withLimit(request.limit() / RestOfRange.GROWTH))
+                : page;
     }
 
     private RangeResponse answer(RangeRequest request) {

@@ -93,6 +93,25 @@ final class RangeStreamIT {
     }
 
     @Test
+    void readsLargeValuesThatFollowSmallOnes() {
+        KeyRange range = KeyRange.prefix(Bytes.of("mixed/"));
+        for (int i = 100; i < 116; i++) {
+            client.keys().put(PutRequest.of(Bytes.of("mixed/" + i), Bytes.wrap(new byte[i < 102 ? 1 : 1_000_000])));
+        }
+
+        try (RangePages pages = client.keys().pages(RangeRequest.of(range))) {
+            assertThat(names(pages.keyValues().iterator()))
+                    .hasSize(16)
+                    .isSorted()
+                    .doesNotHaveDuplicates();
+            assertThat(pages.count()).isEqualTo(16);
+            assertThat(pages.more()).isFalse();
+        } finally {
+            client.keys().delete(new DeleteRequest(range, false));
+        }
+    }
+
+    @Test
     void honoursTheLimit() {
         try (RangePages pages = client.keys().pages(ALL.withLimit(200))) {
             assertThat(names(pages.keyValues().iterator())).hasSize(200).last().isEqualTo("bulk/199");
