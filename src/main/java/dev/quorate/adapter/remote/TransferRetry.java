@@ -6,6 +6,7 @@ import dev.quorate.base.time.Sleeper;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** Continues a transfer after a lost connection. A transfer that has not begun fails at once, because its host may be off. */
 public record TransferRetry(Sleeper sleeper) {
@@ -23,6 +24,12 @@ public record TransferRetry(Sleeper sleeper) {
 
     /** @param position how far the transfer has come; the timeout begins again when it grows */
     public void run(Attempt attempt, LongSupplier position) throws IOException, InterruptedException {
+        run(attempt, position, TransferRetry::isLostConnection);
+    }
+
+    /** @param lost whether a failure is a lost connection */
+    public void run(Attempt attempt, LongSupplier position, Predicate<OperatorException> lost)
+            throws IOException, InterruptedException {
         long furthest = 0;
         long lostAt = 0;
         while (true) {
@@ -34,7 +41,7 @@ public record TransferRetry(Sleeper sleeper) {
                     furthest = position.getAsLong();
                     lostAt = sleeper.nanoTime();
                 }
-                if (!isLostConnection(e) || furthest == 0 || sleeper.nanoTime() - lostAt > TIMEOUT.toNanos()) {
+                if (!lost.test(e) || furthest == 0 || sleeper.nanoTime() - lostAt > TIMEOUT.toNanos()) {
                     throw e;
                 }
                 sleeper.sleep(INTERVAL);

@@ -22,6 +22,9 @@ final class SnapshotDownload {
     /** Field number of the storage version in an answer. etcd sends it since 3.6; jetcd does not know it. */
     private static final int VERSION = 4;
 
+    /** How long a download that has begun may stand still. Keepalives end a dead connection sooner. */
+    private static final Duration STALL = Duration.ofMinutes(1);
+
     private final Calls calls;
     private boolean begun;
 
@@ -67,7 +70,7 @@ final class SnapshotDownload {
                 version = version(part.get()).orElse(version);
                 sink.accept(
                         part.get().getBlob().asReadOnlyByteBuffer(), part.get().getRemainingBytes());
-                part = stream.nextWithin(timeout);
+                part = stream.nextWithin(timeout.compareTo(STALL) > 0 ? timeout : STALL);
             }
             return version;
         }

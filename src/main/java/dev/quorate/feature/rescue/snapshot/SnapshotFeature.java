@@ -9,6 +9,7 @@ import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.schedule.LocalSchedule;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -58,7 +59,8 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                         check),
                 new FollowCommands(
                         shared,
-                        (file, problems) -> manifests().write(file, saving().save(file, _ -> {}, problems), problems)),
+                        (file, problems) -> manifests()
+                                .write(file, saving(Optional.empty()).save(file, _ -> {}, problems), problems)),
                 new SnapshotCheckCommands(directory(), check),
                 new SnapshotContentCommands(directory(), shared::past),
                 new SnapshotChangeCommands(
@@ -178,7 +180,11 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
     }
 
     private SnapshotSaver saving() {
-        return new SnapshotSaver(shared.sessions(), shared.connections(), shared.stateDirectory());
+        return saving(Optional.of(Sleeper.real()));
+    }
+
+    private SnapshotSaver saving(Optional<Sleeper> reconnect) {
+        return new SnapshotSaver(shared.sessions(), shared.connections(), shared.stateDirectory(), reconnect);
     }
 
     private SnapshotDirectory directory() {

@@ -8,6 +8,7 @@ import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.Maintenance;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.format.snapshot.TinyDatabase;
 import dev.quorate.session.Connections;
 import dev.quorate.session.ContextStore;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,18 @@ class SnapshotSaverTest {
             .member(1, "etcd1", "m1")
             .member(2, "etcd2", "m2")
             .member(3, "etcd3", "m3");
+    private final Sleeper sleeper = new Sleeper() {
+        @Override
+        public void sleep(Duration duration) {
+            waited = waited.plus(duration);
+        }
+
+        @Override
+        public long nanoTime() {
+            return waited.toNanos();
+        }
+    };
+    private Duration waited = Duration.ZERO;
     private Path file;
 
     @BeforeEach
@@ -141,6 +155,27 @@ class SnapshotSaverTest {
     }
 
     @Test
+    void startsAgainWhenTheConnectionIsBack() throws Exception {
+        cluster.answering("m1", 1, 1, 100).snapshot("m1", sink -> {
+            if (waited.isZero()) {
+                broken(sink);
+            }
+            if (waited.toSeconds() < 40) {
+                throw OperatorException.of(ExitCode.BAD_CONNECTION, "no route");
+            }
+            whole(sink);
+        });
+
+        save();
+
+        assertThat(notes)
+                .endsWith(
+                        "saving a snapshot from etcd1 (m1), the leader",
+                        "the connection was lost; waiting up to a minute, and then starting the download again");
+        assertThat(file).hasBinaryContent(TinyDatabase.snapshot());
+    }
+
+    @Test
     void failsWithTheReasonWhereNobodyAnswers() {
         assertThatThrownBy(this::save).hasMessage("nothing listens at m1");
         assertThat(names()).isEmpty();
@@ -153,6 +188,7 @@ class SnapshotSaverTest {
 
         assertThatThrownBy(this::save).hasMessage("the connection broke");
 
+        assertThat(waited).isBetween(Duration.ofSeconds(60), Duration.ofSeconds(70));
         assertThat(names()).containsExactly("backup.db");
         assertThat(file).hasContent("the old one");
     }
@@ -233,7 +269,8 @@ class SnapshotSaverTest {
     private Saved save(Path where) throws InterruptedException {
         StateDirectory stateDirectory = new StateDirectory(directory.resolve("home"));
         Sessions sessions = new Sessions(new SessionResolver(Map.of(), new ContextStore(stateDirectory)).forOneLine());
-        return new SnapshotSaver(sessions, new Connections(sessions, settings -> cluster), stateDirectory)
+        return new SnapshotSaver(
+                        sessions, new Connections(sessions, settings -> cluster), stateDirectory, Optional.of(sleeper))
                 .save(where, notes::add, notes::add);
     }
 
