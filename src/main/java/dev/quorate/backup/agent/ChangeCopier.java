@@ -3,6 +3,7 @@ package dev.quorate.backup.agent;
 import dev.quorate.backup.destination.Series;
 import dev.quorate.backup.destination.WriteIntervals;
 import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.environment.HeapLimit;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Interruption;
@@ -47,7 +48,7 @@ record ChangeCopier(
         WriteIntervals pace = WriteIntervals.in(target.destination());
         long written = System.nanoTime();
         long begun = written;
-        HeapLimit heap = new HeapLimit();
+        HeapLimit heap = new HeapLimit(24 << 20);
         while (true) {
             heap.enforce();
             timer.startIfDue(writer.revision());
@@ -104,27 +105,5 @@ record ChangeCopier(
             throw e;
         }
         tools.note().accept("stopped after revision " + last.position().revision());
-    }
-
-    /**
-     * Keeps the memory of a backup agent small. The serial collector grows the heap up to its maximum before it collects old objects,
-     * and changes that wait for their write become old.
-     */
-    private static final class HeapLimit {
-
-        private static final long MAX_GARBAGE = 24 << 20;
-
-        private long live;
-
-        void enforce() {
-            if (used() > live + MAX_GARBAGE) {
-                System.gc();
-                live = used();
-            }
-        }
-
-        private static long used() {
-            return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-        }
     }
 }

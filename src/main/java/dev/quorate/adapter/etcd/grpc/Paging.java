@@ -3,6 +3,7 @@ package dev.quorate.adapter.etcd.grpc;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.RangePages;
 import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.base.environment.HeapLimit;
 import io.etcd.jetcd.api.RangeResponse;
 import java.util.Iterator;
 import java.util.List;
@@ -72,6 +73,7 @@ record Paging(
     private static final class Walk implements Iterator<KeyValue> {
 
         private final PageSource rest;
+        private final HeapLimit heap = new HeapLimit();
         private Iterator<KeyValue> page;
 
         Walk(List<io.etcd.jetcd.api.KeyValue> first, PageSource rest) {
@@ -83,6 +85,7 @@ record Paging(
         public boolean hasNext() {
             if (!page.hasNext()) {
                 page = converted(rest.next());
+                heap.enforce();
             }
             return page.hasNext();
         }

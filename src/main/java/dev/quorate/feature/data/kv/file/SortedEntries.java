@@ -1,6 +1,7 @@
 package dev.quorate.feature.data.kv.file;
 
 import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.base.environment.HeapLimit;
 import dev.quorate.base.files.PrivateFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -37,6 +38,7 @@ final class SortedEntries implements Iterable<KeyEntry>, AutoCloseable {
     private final int bytesInMemory;
     private final List<KeyEntry> inMemory = new ArrayList<>();
     private final List<Run> runs = new ArrayList<>();
+    private final HeapLimit heap = new HeapLimit();
     private long bytes;
 
     /** A file of sorted entries. */
@@ -84,6 +86,7 @@ final class SortedEntries implements Iterable<KeyEntry>, AutoCloseable {
         out.flush();
         inMemory.clear();
         bytes = 0;
+        heap.enforce();
     }
 
     @Override
@@ -102,6 +105,7 @@ final class SortedEntries implements Iterable<KeyEntry>, AutoCloseable {
             public KeyEntry next() {
                 Head first = heads.remove();
                 advance(first.rest(), heads);
+                heap.enforce();
                 return first.entry();
             }
         };
