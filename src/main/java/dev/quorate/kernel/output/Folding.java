@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
  */
 public final class Folding {
 
-    /** An address, a path, a file name or an ID, with the punctuation around it. */
+    /** An address, a path here or on a host, a file name or an ID, with the punctuation around it. */
     private static final Pattern NAME = Pattern.compile(
-            "[(\\[]?(?:\\w+=)?(?:\\w+://\\S+|[~.]{0,2}/\\S+|[\\w@./-]+[.:]\\w{1,5}|[\\[\\]:\\p{XDigit}]+|SHA256:\\S+)[)\\].,;:]*");
+            "[(\\[]?(?:\\w+=)?(?:\\w+://\\S+|(?:[\\w@.-]+:)*[~.]{0,2}/\\S+|rclone:\\S+|[\\w@./-]+[.:]\\w{1,5}|[\\[\\]:\\p{XDigit}]+|SHA256:\\S+)[)\\].,;:]*");
 
     private static final Pattern INDENTATION =
             Pattern.compile("  [A-Z][A-Za-z]*(?: [a-z]+)? {2,}| *+(?:\\d{1,3}\\. |(?:do|or|then|Next|Repair): )?");

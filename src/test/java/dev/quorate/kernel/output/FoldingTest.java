@@ -26,6 +26,17 @@ class FoldingTest {
             "");
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {"etcd1:/var/backups/etcd/prod/", "root@backup:22:/var/backups/", "rclone:s3:backups/etcd/prod/"})
+    void keepsTheLocationOfARemoteFileWhole(String directory) {
+        String name = directory + "prod-etcd1-20270107T231827Z.db";
+        Table table = Table.leftAligned(
+                List.of("name", "saved", "size"), List.of(List.of(name, "2027-01-07 23:18:27 UTC", "20 kB")));
+
+        assertThat(Written.table(table, Surface.terminal(80))).contains(name);
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {60, 80, 100, 200})
     void noTableCutsAWord(int width) {
         Random random = new Random(width);

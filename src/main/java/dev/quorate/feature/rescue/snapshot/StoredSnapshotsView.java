@@ -95,10 +95,7 @@ record StoredSnapshotsView(List<Entry> entries, List<Span> spans, List<String> c
             lines.addFirst("Quorate saved " + own.getFirst() + others + " automatically, before a change.");
         }
         return Table.leftAligned(COLUMNS, entries.stream().map(this::row).toList())
-                .withExpendable(
-                        spans.isEmpty()
-                                ? List.of("remarks", "member", "cluster")
-                                : List.of("remarks", "member", "cluster", "saved", "revision"))
+                .withExpendable(List.of("remarks", "member", "cluster", "saved", "revision"))
                 .withCaption(String.join("\n", lines));
     }
 
