@@ -19,6 +19,7 @@ import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.Connections;
 import dev.quorate.session.undo.KeyChange;
 import dev.quorate.session.undo.KeyChanges;
@@ -118,6 +119,12 @@ public record SnapshotChangeCommands(
 
     private static void print(Invocation invocation, SnapshotKeys before, Predicate<Bytes> compared, RangePages after) {
         try (KeyChanges changes = new KeyChanges(before.pages(), after)) {
+            invocation.note("- is %s (revision %d), + is %s (revision %d)"
+                    .formatted(
+                            Quoting.of(invocation.get(SnapshotCommands.FILE)),
+                            before.pages().header().revision(),
+                            invocation.get(OTHER).map(Quoting::of).orElse("the cluster now"),
+                            after.header().revision()));
             Iterable<KeyChange> shown = () -> StreamSupport.stream(changes.spliterator(), false)
                     .filter(change -> compared.test(change.key()))
                     .iterator();

@@ -250,6 +250,8 @@ class KeyHistoryIT {
         assertThat(diff.output())
                 .isEqualTo("- /kept/a = 1\n+ /kept/a = changed\n- /kept/b = 2\n+ /kept/new = 3\n")
                 .isEqualTo(between.output());
+        assertThat(diff.errorText()).contains("- is " + file + " (revision ", "+ is the cluster now (revision ");
+        assertThat(between.errorText()).contains("+ is " + later);
         assertThat(back.output()).isEqualTo("2 keys changed\n");
         assertThat(values("/kept/")).isEqualTo("1\n2\n3\n");
         assertThat(program(home)
