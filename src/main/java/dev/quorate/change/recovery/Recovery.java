@@ -373,7 +373,7 @@ public final class Recovery {
                         ? outcomeBefore(cluster, data)
                         : outcome(invocation, cluster, data) + (mayLose ? "; any later writes are lost" : ""));
         peerUrls(cluster.spec()).forEach(invocation.interactive() ? invocation::detail : invocation::note);
-        revision.flatMap(RevisionBump::warning).ifPresent(invocation::note);
+        invocation.note(revision.orElseThrow().outcome(data.revision()));
         if (v2 != Loss.V2.UNAFFECTED) {
             invocation.note(Loss.NONE.with(v2).text(""));
             invocation.note(V2Loss.PATRONI);

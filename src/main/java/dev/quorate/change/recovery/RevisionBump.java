@@ -65,6 +65,13 @@ record RevisionBump(long amount, long highest, EtcdVersion version) {
                 : "without raising the revision";
     }
 
+    /** For the result of a recovery, which otherwise names only the old revision. */
+    String outcome(long newest) {
+        return warning()
+                .orElseGet(() -> "the revision was raised to %d, so that clients that watch keys reload them"
+                        .formatted(raised(newest)));
+    }
+
     Optional<String> warning() {
         String reason = amount == 0
                 ? "the revision is not raised"

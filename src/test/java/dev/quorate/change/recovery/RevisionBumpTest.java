@@ -16,6 +16,7 @@ class RevisionBumpTest {
 
         assertThat(bump.raised(4)).isEqualTo(expected);
         assertThat(bump.warning().isPresent()).isEqualTo(expected == 4);
+        assertThat(bump.outcome(4)).contains(expected == 4 ? "cannot raise" : "raised to 1016");
         assertThat(bump.text().startsWith("without")).isEqualTo(expected == 4);
     }
 
