@@ -21,15 +21,21 @@ import dev.quorate.cluster.identity.RecordCopies;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.Session;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Runs a line of {@code snapshot follow}. */
 record FollowCommand(SharedServices shared, SnapshotSaving saving) {
+
+    private static final String STOPPED =
+            "status and doctor fail until the backup agent runs again; if you no longer need this backup, run: snapshot follow --forget ";
 
     /** A directory is created only now: one that disappears later may be a disk that is no longer mounted. */
     void follow(Invocation invocation, String word, Optional<String> name, BackupAgentSettings settings)
@@ -60,7 +66,10 @@ record FollowCommand(SharedServices shared, SnapshotSaving saving) {
                 shared.stateDirectory(),
                 new AgentClock(shared.clock()),
                 invocation::note);
-        new BackupAgent(targets, settings, tools, KnownDestinations.of(shared.stateDirectory(), session)::add).run();
+        var checked = new AtomicReference<String>();
+        Consumer<String> remember = KnownDestinations.of(shared.stateDirectory(), session)::add;
+        new BackupAgent(targets, settings, tools, remember.andThen(checked::set)).run();
+        Optional.ofNullable(checked.get()).map(Quoting::of).map(STOPPED::concat).ifPresent(invocation::note);
     }
 
     void forget(Invocation invocation, String word) throws InterruptedException {

@@ -52,7 +52,7 @@ class BackupAgentIT {
                     .contains("another backup agent is writing to " + destination);
             assertThat(program().run("status").output())
                     .containsPattern("continuous backup in \\S+: last updated \\d+s ago, at revision 2");
-            assertThat(agent.stop()).contains("stopped after revision 2");
+            assertThat(agent.stop()).contains("stopped after revision 2", "snapshot follow --forget " + destination);
         }
         assertThat(program().run("status").status()).isEqualTo(1);
         assertThat(program().run("doctor", "--period=1ms").output())
