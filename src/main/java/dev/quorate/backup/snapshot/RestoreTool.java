@@ -6,9 +6,11 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.binary.EtcdBinaries;
 import dev.quorate.cluster.binary.EtcdProgram;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A program that can restore snapshots: {@code etcdutl} since etcd 3.5, {@code etcdctl} before.
+ * A program that can restore snapshots and defragment a data directory: {@code etcdutl} since etcd 3.5, {@code etcdctl} before.
  *
  * @param path of the program
  */
@@ -36,6 +38,34 @@ public record RestoreTool(Path path, EtcdVersion version) {
             return etcdutl;
         }
         return at(directory.resolve("etcdctl"), host).filter(etcdctl -> !etcdctl.version.atLeast(FIRST_ETCDUTL));
+    }
+
+    /**
+     * The {@linkplain #best best} tool on this machine. If there is none, a release is obtained.
+     *
+     * @param bumps whether it must be able to raise the revision
+     */
+    public static RestoreTool onThisMachine(Host here, EtcdBinaries binaries, Optional<EtcdVersion> from, boolean bumps)
+            throws InterruptedException {
+        Optional<RestoreTool> found = best(installed(here, binaries, bumps), from);
+        if (found.isPresent()) {
+            return found.get();
+        }
+        binaries.obtain(Optional.empty(), _ -> {}); // the result of the command names the version
+        return best(installed(here, binaries, bumps), from)
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.ERROR,
+                        "etcdutl" + (bumps ? " 3.5.10 or newer" : "") + " was not found on this machine",
+                        "put etcdutl on PATH; it is included in etcd 3.5 and newer"));
+    }
+
+    private static List<RestoreTool> installed(Host here, EtcdBinaries binaries, boolean bumps)
+            throws InterruptedException {
+        List<RestoreTool> tools = new ArrayList<>();
+        for (Path directory : binaries.directories()) {
+            in(directory, here).filter(tool -> tool.bumps() || !bumps).ifPresent(tools::add);
+        }
+        return tools;
     }
 
     /** The file name of the program that restores snapshots in a release of {@code version}. */
@@ -86,8 +116,17 @@ public record RestoreTool(Path path, EtcdVersion version) {
      * @throws OperatorException with the tool's own words if it fails; it may leave incomplete files behind
      */
     public void restore(Host host, RestoreRequest request) throws InterruptedException {
-        Object[] arguments = Stream.concat(Stream.of("ETCDCTL_API=3", path), request.words().stream())
-                .toArray();
+        run(host, request.words());
+    }
+
+    /** Defragments the database of a stopped member. The tool waits as long as another process uses it. */
+    public void defragment(Host host, Path dataDirectory) throws InterruptedException {
+        run(host, List.of("defrag", "--data-dir", dataDirectory));
+    }
+
+    private void run(Host host, List<?> words) throws InterruptedException {
+        Object[] arguments =
+                Stream.concat(Stream.of("ETCDCTL_API=3", path), words.stream()).toArray();
         CommandResult result = host.run(ShellCommand.changes("env", arguments).within(LIMIT));
         if (!result.succeeded()) {
             throw OperatorException.of(ExitCode.ERROR, name() + ": " + complaint(result));

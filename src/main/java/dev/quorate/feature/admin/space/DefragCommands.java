@@ -1,23 +1,34 @@
 package dev.quorate.feature.admin.space;
 
 import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.runner.ApiOperationRunner;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueType;
+import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
 import dev.quorate.session.health.ClusterState;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The command {@code defrag}. */
 record DefragCommands(
-        RollingDefrag defrag, SpaceSurvey survey, PolicyFlags policies, Supplier<ApiOperationRunner> operations)
+        RollingDefrag defrag,
+        SpaceSurvey survey,
+        PolicyFlags policies,
+        Supplier<ApiOperationRunner> operations,
+        Supplier<OfflineDefrag> offline)
         implements CommandGroup {
 
     private static final Flag<Boolean> CLUSTER =
@@ -29,6 +40,10 @@ record DefragCommands(
             "when",
             ValueType.of("rule", DefragRule::parse),
             "like --rolling, but only for members that match a rule such as 'fragmented > 40% || free" + " > 200MiB'");
+    private static final Flag<Optional<String>> DATA_DIRECTORY = Flag.optional(
+            "data-dir",
+            ValueTypes.TEXT.named("directory").completing(CompletionKind.DIRECTORY),
+            "defragments this data directory of a stopped member on this machine, with etcdutl");
 
     @Override
     public List<CommandSpec> commands() {
@@ -36,7 +51,7 @@ record DefragCommands(
                 .sends("Maintenance.MoveLeader", "Maintenance.Defragment")
                 .group("Space")
                 .answeredByMembers()
-                .effect(Effect.DISRUPTS)
+                .effect(Effect.DISRUPTS, values -> values.given(DATA_DIRECTORY) ? Effect.READS : Effect.DISRUPTS)
                 .details("""
                         Defragments one member at a time, the leader last. A member does not respond while it is being defragmented.
 
@@ -46,13 +61,30 @@ record DefragCommands(
 
                           defrag --rolling --dry-run
                           defrag --when 'fragmented > 40% || free > 200MiB'
+                          defrag --data-dir /var/lib/etcd
                         """)
                 .flags(CLUSTER, ROLLING, WHEN, PolicyFlags.ALLOW_OUTAGE, PolicyFlags.FORCE)
-                .flags(PlanHash.APPROVE)
+                .flags(DATA_DIRECTORY, PlanHash.APPROVE)
+                .inScripts(DefragCommands::requireOneTarget)
                 .runs(this::defragment));
     }
 
+    private static void requireOneTarget(Values values) {
+        if (values.given(DATA_DIRECTORY)
+                && Stream.of(CLUSTER, ROLLING, WHEN, PlanHash.APPROVE).anyMatch(values::given)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--data-dir cannot be combined with --cluster, --rolling, --when or --approve",
+                    "omit --data-dir to defragment running members");
+        }
+    }
+
     private void defragment(Invocation invocation) throws Exception {
+        requireOneTarget(invocation);
+        if (invocation.get(DATA_DIRECTORY).isPresent()) {
+            offline.get().run(invocation, Path.of(invocation.get(DATA_DIRECTORY).get()));
+            return;
+        }
         if (invocation.get(ROLLING) || invocation.get(WHEN).isPresent()) {
             rolling(invocation);
             return;

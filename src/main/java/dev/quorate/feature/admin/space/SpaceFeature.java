@@ -26,7 +26,12 @@ public record SpaceFeature(SharedServices shared, SnapshotTaker snapshots) imple
                 new SnapshotDestination(shared.sessions(), shared.stateDirectory(), shared.clock(), snapshots);
         return List.of(
                 new TreeCommands(shared.connections()),
-                new DefragCommands(defrag, survey, policies, shared::apiOperations),
+                new DefragCommands(
+                        defrag,
+                        survey,
+                        policies,
+                        shared::apiOperations,
+                        () -> new OfflineDefrag(shared.thisMachine(), shared.binaries())),
                 new SpaceCommands(survey, new SpaceRecovery(survey, policies, destination, shared::apiOperations)));
     }
 }

@@ -8,6 +8,7 @@ import dev.quorate.backup.snapshot.RestoreRequest;
 import dev.quorate.change.recovery.clients.ApplicationData;
 import dev.quorate.change.recovery.clients.ClientWarnings;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.Quoting;
 import java.util.function.Supplier;
 
 /** Runs {@code snapshot restore}, from a file or from a point of a continuous backup. */
@@ -31,11 +32,15 @@ record LocalRestore(Supplier<SnapshotRestorer> restorer, Supplier<ClusterPast> p
             ClientWarnings.forLocalRestore(ApplicationData.of(snapshot.file()))
                     .forEach(warning -> invocation.note("warning: " + warning));
             if (invocation.dryRun()) {
-                invocation.note("would restore " + restore.described());
+                invocation.note("would create " + restore.described());
                 return;
             }
             restorer.get().run(restore);
-            invocation.note("restored " + restore.described());
+            invocation.note("created " + restore.described());
+            if (invocation.brief()) {
+                invocation.note("no running cluster was changed; to restore a cluster, run: recover restore "
+                        + Quoting.of(word));
+            }
         }
     }
 }

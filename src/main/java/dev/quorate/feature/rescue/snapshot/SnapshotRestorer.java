@@ -1,6 +1,5 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.backup.snapshot.RestoreRequest;
 import dev.quorate.backup.snapshot.RestoreTool;
@@ -14,8 +13,6 @@ import dev.quorate.format.snapshot.SnapshotStatus;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.GoText;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /** Restores snapshots on this machine. */
@@ -29,10 +26,14 @@ public record SnapshotRestorer(Host host, EtcdBinaries binaries) {
             SnapshotStatus snapshot,
             Optional<String> contradiction) {
 
-        /** Describes the restore: {@code revision 7, 25 kB, into etcd1.etcd with etcdutl 3.5.30}. */
+        /** Describes the restore: {@code the data directory etcd1.etcd on this machine (snapshot revision 7, 25 kB, etcdutl 3.5.30)}. */
         String described() {
-            return "revision " + snapshot.revision() + ", " + ByteSize.text(snapshot.totalSize()) + ", into "
-                    + request.directories().data() + " with " + tool.name();
+            return "the data directory %s on this machine (snapshot revision %d, %s, %s)"
+                    .formatted(
+                            request.directories().data(),
+                            snapshot.revision(),
+                            ByteSize.text(snapshot.totalSize()),
+                            tool.name());
         }
     }
 
@@ -45,7 +46,11 @@ public record SnapshotRestorer(Host host, EtcdBinaries binaries) {
         paths.requireFree();
         Inspection snapshot = verified(request, new SnapshotFile(request.file(), shown));
         return new Prepared(
-                request, paths, tool(request, snapshot.clusterVersion()), snapshot.status(), snapshot.contradiction());
+                request,
+                paths,
+                RestoreTool.onThisMachine(host, binaries, snapshot.clusterVersion(), request.bumps()),
+                snapshot.status(),
+                snapshot.contradiction());
     }
 
     /** @throws OperatorException if a directory of {@code request} is in use; this is known before a snapshot is fetched */
@@ -73,29 +78,6 @@ public record SnapshotRestorer(Host host, EtcdBinaries binaries) {
             file.checkedDigest();
         }
         return file.inspect();
-    }
-
-    private RestoreTool tool(RestoreRequest request, Optional<EtcdVersion> from) throws InterruptedException {
-        Optional<RestoreTool> found = found(request, from);
-        if (found.isPresent()) {
-            return found.get();
-        }
-        binaries.obtain(Optional.empty(), _ -> {}); // the result of the restore names the version
-        return found(request, from)
-                .orElseThrow(() -> OperatorException.of(
-                        ExitCode.ERROR,
-                        "etcdutl" + (request.bumps() ? " 3.5.10 or newer" : "") + " was not found on this machine",
-                        "put etcdutl on PATH; it is included in etcd 3.5 and newer"));
-    }
-
-    private Optional<RestoreTool> found(RestoreRequest request, Optional<EtcdVersion> from)
-            throws InterruptedException {
-        List<RestoreTool> tools = new ArrayList<>();
-        for (Path directory : binaries.directories()) {
-            RestoreTool.in(directory, host).ifPresent(tools::add);
-        }
-        return RestoreTool.best(
-                tools.stream().filter(tool -> tool.bumps() || !request.bumps()).toList(), from);
     }
 
     /** The directories that a member is restored into. */

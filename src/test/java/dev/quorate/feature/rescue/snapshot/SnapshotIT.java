@@ -185,8 +185,28 @@ class SnapshotIT {
                 .startsWith("Error: etcdutl 3.5.30: couldn't find local name \"nobody\" in the initial cluster");
         assertThat(half.status()).isEqualTo(128);
         assertThat(dry.status()).isZero();
-        assertThat(dry.error().getFirst()).startsWith("would restore revision 2, ");
+        assertThat(dry.error().getFirst())
+                .startsWith("would create the data directory ")
+                .contains("revision 2, ");
         assertThat(Path.of(fresh)).doesNotExist();
+    }
+
+    @Test
+    void defragmentsADataDirectoryOnlyWhileItsMemberIsStopped() throws Exception {
+        etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
+        connected().run("put", "some/key", "a value");
+        String data = etcd.server(0).dataDirectory().toString();
+
+        Result running = program().run("defrag", "--data-dir", data);
+        etcd.server(0).kill();
+        Result stopped = program().run("defrag", "--data-dir", data);
+        etcd.server(0).start();
+        etcd.server(0).awaitHealthy();
+
+        assertThat(running.status()).isEqualTo(1);
+        assertThat(running.errorText()).contains("a running etcd or another program is using it");
+        assertThat(stopped.errorText()).startsWith("finished defragmenting directory " + data);
+        assertThat(connected().run("get", "some/key").output()).contains("a value");
     }
 
     private void restore(EtcdCluster cluster, Path file, String... more) {
@@ -199,7 +219,10 @@ class SnapshotIT {
             words.addAll(List.of("--initial-cluster", members, "--initial-advertise-peer-urls", server.peerUrl()));
             words.addAll(List.of(more));
             Result restored = program().run(words.toArray(String[]::new));
-            assertThat(restored.error()).singleElement().asString().startsWith("restored revision ");
+            assertThat(restored.error())
+                    .singleElement()
+                    .asString()
+                    .startsWith("created the data directory " + server.dataDirectory() + " on this machine");
             assertThat(restored.status()).isZero();
         }
     }
