@@ -68,6 +68,8 @@ public enum StateFile {
     IDENTITY("identity", Deletion.WITH_CLUSTER),
     /** The last check of the snapshot schedule: {@code SeenSchedule}. */
     SCHEDULE("schedule", Deletion.WITH_CLUSTER, Trait.REMINDER),
+    /** The names of the scheduled snapshots when they were last listed, for completion: {@code SnapshotDirectory}. */
+    SCHEDULED_NAMES("scheduled-names", Deletion.WITH_CLUSTER, Trait.REMINDER),
     /** The last diagnosis: {@code SeenDiagnosis}. */
     DIAGNOSIS("diagnosis", Deletion.WITH_CLUSTER, Trait.REMINDER),
     /** The data disks that were found unmounted: {@code MissingDisks}. */
