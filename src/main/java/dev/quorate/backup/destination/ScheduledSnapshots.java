@@ -99,6 +99,14 @@ public record ScheduledSnapshots(List<SnapshotLocations.Found> found, List<Strin
                         + failure.failure().what()));
     }
 
+    /** The names by which commands accept them, without their locations. */
+    public List<String> names() {
+        return found.stream()
+                .map(each -> each.snapshot().name())
+                .filter(ScheduledSnapshots::isName)
+                .toList();
+    }
+
     Optional<SnapshotLocations.Found> named(String name) {
         return found.stream()
                 .filter(each -> each.snapshot().name().equals(name))

@@ -6,6 +6,8 @@ import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.cluster.state.JournalFile;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.session.Sessions;
@@ -17,6 +19,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The directory with the snapshots of the cluster in use. Commands accept the file name alone for a snapshot in it. */
 public record SnapshotDirectory(StateDirectory stateDirectory, Sessions sessions, Clock clock) {
@@ -88,9 +91,24 @@ public record SnapshotDirectory(StateDirectory stateDirectory, Sessions sessions
         return directory;
     }
 
-    /** The file names in this directory, for completion; empty if it cannot be read. */
+    /** The file names in this directory and those of scheduled snapshots, for completion, which must not log in to hosts. */
     public List<String> names() {
-        return kept().stream().map(StoredSnapshot::name).toList();
+        return Stream.concat(
+                        kept().stream().map(StoredSnapshot::name),
+                        scheduledNames().stream().flatMap(file -> file.lines().stream()))
+                .distinct()
+                .toList();
+    }
+
+    /** Makes {@link #names} include {@code names}, in place of the earlier ones. */
+    public void rememberScheduled(List<String> names) {
+        scheduledNames().ifPresent(file -> file.setLines(names));
+    }
+
+    private Optional<JournalFile> scheduledNames() {
+        return sessions.current()
+                .cluster()
+                .map(name -> new ClusterDirectory(stateDirectory.cluster(name)).state(StateFile.SCHEDULED_NAMES));
     }
 
     /** The snapshots in this directory, the newest first; empty if it cannot be read. */

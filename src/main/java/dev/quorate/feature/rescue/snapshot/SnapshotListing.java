@@ -46,6 +46,7 @@ record SnapshotListing(ContinuousBackups backups) {
             ScheduledSnapshots scheduled = backups.locations().scheduled();
             scheduled.problems().forEach(problem -> invocation.note("warning: " + problem));
             snapshots.addAll(scheduled.found());
+            backups.locations().directoryPath().rememberScheduled(scheduled.names());
             savedElsewhere()
                     .filter(found -> snapshots.stream()
                             .map(SnapshotLocations.Found::location)

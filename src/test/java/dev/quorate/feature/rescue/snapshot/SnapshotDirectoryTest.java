@@ -14,14 +14,19 @@ import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.format.snapshot.Packing;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.TinyDatabase;
+import dev.quorate.session.ContextStore;
+import dev.quorate.session.SessionResolver;
+import dev.quorate.session.Sessions;
 import dev.quorate.session.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +42,20 @@ class SnapshotDirectoryTest {
 
     @TempDir
     Path home;
+
+    @Test
+    void completesTheScheduledSnapshotsThatWereListedLast() {
+        new Program(home).succeeds("context", "save", "prod", "--endpoints=http://127.0.0.1:1");
+        var state = new StateDirectory(home);
+        var resolver = new SessionResolver(Map.of(), new ContextStore(state));
+        new Program(home).succeeds("use", "prod");
+        var snapshots = new SnapshotDirectory(state, new Sessions(resolver.forOneLine()), Clock.systemUTC());
+
+        snapshots.rememberScheduled(List.of("prod-etcd1-20261217T120000Z.db"));
+        snapshots.rememberScheduled(List.of("prod-etcd1-20261218T120000Z.db"));
+
+        assertThat(snapshots.names()).containsExactly("prod-etcd1-20261218T120000Z.db");
+    }
 
     @Test
     void listsSnapshotsWithTheManifestsThatBelongToThem() throws Exception {
