@@ -2,6 +2,7 @@ package dev.quorate.console.jobs;
 
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.job.JobScope;
 import dev.quorate.base.time.WorkingClock;
 import dev.quorate.console.jobs.JobStatus.State;
@@ -29,7 +30,7 @@ final class Job {
     private volatile @Nullable End end;
     private volatile boolean stopped;
 
-    private record End(int status, Instant time) {}
+    private record End(Outcome outcome, Instant time) {}
 
     /**
      * @param line without secrets
@@ -59,11 +60,11 @@ final class Job {
     }
 
     private void run(Supplier<Outcome> work) {
-        int status = ExitCode.ERROR.status();
+        var outcome = new Outcome(ExitCode.ERROR.status(), false);
         try {
-            status = scope.run(work).status();
+            outcome = scope.run(work);
         } finally {
-            end = new End(status, clock.instant());
+            end = new End(outcome, clock.instant());
             announce();
             output.end();
         }
@@ -97,7 +98,14 @@ final class Job {
     JobStatus status() {
         Optional<End> ended = Optional.ofNullable(end);
         Duration elapsed = Duration.between(begin, ended.map(End::time).orElseGet(clock::instant));
-        return new JobStatus(number, cluster, line, state(ended), elapsed, scope.progress(), ended.map(End::status));
+        return new JobStatus(
+                number,
+                cluster,
+                line,
+                state(ended),
+                elapsed,
+                scope.progress(),
+                ended.map(known -> known.outcome().status()));
     }
 
     private State state(Optional<End> ended) {
@@ -105,8 +113,18 @@ final class Job {
             return ended.isPresent() ? State.STOPPED : State.STOPPING;
         }
         if (ended.isPresent()) {
-            return ended.get().status() == 0 ? State.DONE : State.FAILED;
+            return stateAfter(ended.get().outcome());
         }
         return output.question().isPresent() ? State.ASKING : State.RUNNING;
+    }
+
+    private static State stateAfter(Outcome outcome) {
+        if (outcome.refusal() == Refusal.PAUSED) {
+            return State.PAUSED;
+        }
+        if (outcome.refusal() == Refusal.NOT_CONFIRMED) {
+            return State.STOPPED;
+        }
+        return outcome.succeeded() ? State.DONE : State.FAILED;
     }
 }

@@ -1,8 +1,10 @@
 package dev.quorate.console.jobs;
 
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.console.run.CommandInvocation;
 import dev.quorate.console.run.Streams;
 import dev.quorate.kernel.command.Argument;
@@ -106,6 +108,11 @@ public record JobCommands(Jobs jobs, Map<String, String> environment) implements
             throw new Interruption();
         }
         int status = job.exitStatus().orElseThrow();
+        if (job.state() == JobStatus.State.PAUSED) {
+            // Its own output has said so, and how to continue.
+            throw new OperatorException(Failure.of(ExitCode.ERROR, "job " + job.number() + " was paused")
+                    .withRefusal(Refusal.DIAGNOSED));
+        }
         if (status != 0) {
             throw OperatorException.passingOn(status, "job " + job.number() + " exited with status " + status);
         }

@@ -31,6 +31,8 @@ public record JobStatus(
         STOPPING,
         DONE,
         FAILED,
+        /** It has ended at a point from which its change can be continued, as an operator has intended. */
+        PAUSED,
         STOPPED;
 
         @Override

@@ -8,19 +8,22 @@ import dev.quorate.base.failure.Refusal;
  *
  * @param status 0 for success, else the exit status of its failure
  * @param leave whether the operator asked to leave the console or script
- * @param loginRefused whether it failed because of a wrong password
+ * @param refusal why it failed
  */
-public record Outcome(int status, boolean leave, boolean loginRefused) {
+public record Outcome(int status, boolean leave, Refusal refusal) {
 
     public static final Outcome DONE = new Outcome(0, false);
 
     public Outcome(int status, boolean leave) {
-        this(status, leave, false);
+        this(status, leave, Refusal.NONE);
     }
 
     static Outcome failed(FailureException failure) {
-        boolean loginRefused = failure.failure().refusal() == Refusal.WRONG_PASSWORD;
-        return new Outcome(failure.exitStatus(), false, loginRefused);
+        return new Outcome(failure.exitStatus(), false, failure.failure().refusal());
+    }
+
+    public boolean loginRefused() {
+        return refusal == Refusal.WRONG_PASSWORD;
     }
 
     public boolean succeeded() {

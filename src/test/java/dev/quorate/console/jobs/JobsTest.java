@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.job.ProgressMeter;
 import dev.quorate.base.time.WorkingClock;
 import dev.quorate.console.run.ActiveQuestions;
@@ -70,6 +71,18 @@ class JobsTest {
 
     private void follow(Job job) throws Exception {
         new AttachedJob(job, console.answering("yes").streams()).follow();
+    }
+
+    @Test
+    void aJobThatWasPausedOrDeclinedHasNotFailed() throws InterruptedException {
+        for (Refusal refusal : List.of(Refusal.PAUSED, Refusal.NOT_CONFIRMED, Refusal.NONE)) {
+            int number = jobs.start("line", Surface.PIPE, _ -> new Outcome(1, false, refusal));
+            jobs.numbered(number).await(Duration.ofMinutes(1));
+        }
+
+        assertThat(jobs.all())
+                .extracting(JobStatus::summary)
+                .containsExactly("[1] paused (0s): line", "[2] stopped (0s): line", "[3] failed (0s): line (exit 1)");
     }
 
     @AfterEach
