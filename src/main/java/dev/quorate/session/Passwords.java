@@ -3,6 +3,7 @@ package dev.quorate.session;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
+import dev.quorate.kernel.command.ReplayNotes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +41,11 @@ final class Passwords {
 
     private EtcdSettings ask(Session session, String before) {
         Account account = account(session);
-        String password = new String(prompt.ask(before + "Password for " + account.user() + ": "));
+        String password =
+                new String(ReplayNotes.unnoted(() -> prompt.ask(before + "Password for " + account.user() + ": ")));
+        ReplayNotes.current()
+                .warn(
+                        "it asks for the password of the login; without a terminal, run the script with --password-file FILE");
         typed.put(account, new Typed(password, false));
         return with(session, account.user(), password);
     }

@@ -197,7 +197,7 @@ public record ContextGuard(ContextStore contexts, Sessions sessions, Connections
     private void ask(Invocation invocation, String name, List<Endpoint> endpoints) {
         if (sessions.atPrompt() && invocation.interactive() && contexts.names().contains(name)) {
             new Confirmation(invocation)
-                    .of(new Risk.Disruption("the context %s (%s) will be replaced by a connection to %s"
+                    .atTerminal(new Risk.Disruption("the context %s (%s) will be replaced by a connection to %s"
                             .formatted(name, listed(contexts.endpoints(name)), listed(endpoints))));
         }
     }

@@ -1,5 +1,6 @@
 package dev.quorate.console.recording;
 
+import dev.quorate.console.jobs.JobCommands;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.run.Outcome;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A command that is being recorded, and the reasons why it may have another effect in a replay.
@@ -60,21 +63,52 @@ record RecordedCommand(SourceText line, Optional<ParsedCommand> parsed, ReplayNo
     private boolean hasMoreWords() {
         return parsed.isPresent()
                 && !runsOthers()
-                && !notes.words().isEmpty()
-                && !line.texts().contains("--");
+                && !(notes.words().isEmpty() && notes.secretVariables().isEmpty())
+                && !line.texts().contains("--")
+                && parsed.get().command().flags().containsAll(notes.secretVariables());
     }
 
-    /** The command with the input that it has read as words, so that secrets and IDs in them are found like any others. */
-    SourceText completed() {
+    /** How many environment variables the {@link #completed} command names in flags. */
+    int secretVariables() {
+        return hasMoreWords() ? notes.secretVariables().size() : 0;
+    }
+
+    /** Whether a script has no use for it. */
+    boolean isOnlyForPrompt() {
+        return (notes.omitted() && !runsOthers())
+                || parsed.filter(command -> JobCommands.actsOnJob(command.command()))
+                        .isPresent();
+    }
+
+    /**
+     * The command with the input that it has read as words, so that secrets and IDs in them are found like any others.
+     *
+     * @param variables the names of its {@link #secretVariables}
+     */
+    SourceText completed(List<String> variables) {
         if (!hasMoreWords()) {
             return line;
         }
         int end = line.words().getLast().end() - line.words().getFirst().start();
-        String words = notes.words().stream().map(Quoting::of).collect(Collectors.joining(" ", " ", ""));
-        return line.spanning((withoutDocument(line.text().substring(0, end))
+        Stream<String> flags = IntStream.range(0, variables.size())
+                .mapToObj(index -> "--" + notes.secretVariables().get(index).name() + " " + variables.get(index));
+        String words =
+                Stream.concat(flags, notes.words().stream().map(Quoting::of)).collect(Collectors.joining(" ", " ", ""));
+        return line.spanning((withoutDocument(renamed(line.text().substring(0, end)))
                         + words
                         + withoutDocument(line.text().substring(end)))
                 .strip());
+    }
+
+    private String renamed(String text) {
+        if (notes.command().isEmpty()) {
+            return text;
+        }
+        var name = line.words()
+                .get(Math.max(
+                        0, line.texts().indexOf(parsed.orElseThrow().command().words())));
+        int start = line.words().getFirst().start();
+        return text.substring(0, name.start() - start) + notes.command().get() + text.substring(name.end() - start);
     }
 
     private String withoutDocument(String text) {
@@ -82,10 +116,9 @@ record RecordedCommand(SourceText line, Optional<ParsedCommand> parsed, ReplayNo
     }
 
     List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
-        // del asks only at a terminal.
-        if (notes.asked() && !hasMoreWords() && !is("del")) {
-            warnings.add("your answers and edits were not recorded, so a replay may need a terminal or --yes");
+        List<String> warnings = new ArrayList<>(notes.warnings());
+        if (notes.lacksAnswer(hasMoreWords())) {
+            warnings.add("your answers were not recorded, so a replay needs a terminal if it asks again");
         }
         if (choosesCluster()) {
             warnings.add("it names a cluster, so a replay will use that cluster too");
@@ -103,7 +136,7 @@ record RecordedCommand(SourceText line, Optional<ParsedCommand> parsed, ReplayNo
         boolean hasSteps = runsOthers()
                 || parsed.filter(command -> command.command().longRunning()).isPresent();
         boolean changed = wrote || (!is("every") && (outcome.succeeded() || hasSteps));
-        return mayChange() && changed
+        return mayChange() && changed && !isOnlyForPrompt()
                 ? List.of("it is saved as a comment, so a replay does not repeat what it may have changed")
                 : List.of();
     }

@@ -21,6 +21,7 @@ import dev.quorate.kernel.command.Secrecy;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Position;
 import dev.quorate.session.Sessions;
+import dev.quorate.session.audit.SecretRule;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -39,6 +40,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -159,14 +161,15 @@ public final class Recording {
         if (command.choosesCluster() || !name.equals(sessions.current().shownName())) {
             script.forgetRevisions();
         }
-        Optional<String> leftOut = leftOut(line, outcome, endedByOperator);
+        Optional<String> leftOut = leftOut(command, outcome, endedByOperator);
         Optional<Long> after = command.mayWrite() && before.isPresent() ? cluster.revision() : before;
         List<String> warnings =
                 leftOut.isEmpty() ? command.warnings() : command.warningsAsComment(outcome, !after.equals(before));
         int earlier = secrets;
         add(command, typed.variables(), members, leftOut, warnings);
-        for (int number = earlier + 1; leftOut.isEmpty() && number <= secrets; number++) {
-            error.line("a secret was not recorded; before a replay, export SECRET_" + number);
+        if (leftOut.isEmpty()) {
+            secretsAfter(earlier)
+                    .forEach(secret -> error.line("a secret was not recorded; before a replay, export " + secret));
         }
         if (command.switchesCluster()
                 ? outcome.succeeded()
@@ -217,13 +220,16 @@ public final class Recording {
                 .isPresent();
     }
 
-    /** Why {@code line} must not run again, if so. */
-    private static Optional<String> leftOut(SourceText line, Outcome outcome, BooleanSupplier endedByOperator) {
+    /** Why {@code command} must not run again, if so. */
+    private static Optional<String> leftOut(RecordedCommand command, Outcome outcome, BooleanSupplier endedByOperator) {
         boolean stopped = outcome.status() == ExitCode.INTERRUPTED.status() && endedByOperator.getAsBoolean();
         if (!outcome.succeeded() && !stopped) {
             return Optional.of("Failed with status " + outcome.status());
         }
-        if (line.background()) {
+        if (command.isOnlyForPrompt()) {
+            return Optional.of("Not needed in a script");
+        }
+        if (command.line().background()) {
             return Optional.of("Started in the background");
         }
         return endedByOperator.getAsBoolean()
@@ -237,10 +243,11 @@ public final class Recording {
             List<Member> members,
             Optional<String> leftOut,
             List<String> warnings) {
-        SourceText line = command.completed();
+        int earlier = secrets;
+        secrets += command.secretVariables();
+        SourceText line = command.completed(secretsAfter(earlier));
         String typed = hasVariables ? line.text() : RecordedText.escaped(line.text());
-        String shown = new SafeText(binder.get().catalog())
-                .of(typed, sessions.current().options().secrets());
+        String shown = new SafeText(binder.get().catalog()).of(typed, secretRule(command));
         boolean hidden = !shown.equals(typed);
         if (leftOut.isEmpty()) {
             commands++;
@@ -254,7 +261,7 @@ public final class Recording {
         secrets += recorded.secrets().size();
         doubtful += warnings.size();
         warnings.forEach(warning -> script.add("# Warning: " + warning + "\n"));
-        recorded.secrets().forEach(name -> script.add("# Needs a secret in the environment: export " + name + "\n"));
+        secretsAfter(earlier).forEach(name -> script.add("# Needs a secret in the environment: export " + name + "\n"));
         if (leftOut.isPresent()) {
             script.add("# " + leftOut.get() + ":\n");
             recorded.text().lines().forEach(each -> script.add("#   " + each + "\n"));
@@ -265,6 +272,21 @@ public final class Recording {
         if (command.is("lease grant") && line.parts().isEmpty()) {
             command.notes().lease().ifPresent(id -> script.granted(id, recorded.text()));
         }
+    }
+
+    /** An edited value may hold a secret under any key, as a here-document may. */
+    private SecretRule secretRule(RecordedCommand command) {
+        SecretRule rule = sessions.current().options().secrets();
+        boolean edited = command.notes().command().isPresent();
+        return edited && command.notes().words().stream().anyMatch(rule::hides)
+                ? new SecretRule(rule.words(), true)
+                : rule;
+    }
+
+    private List<String> secretsAfter(int earlier) {
+        return IntStream.rangeClosed(earlier + 1, secrets)
+                .mapToObj(number -> "SECRET_" + number)
+                .toList();
     }
 
     /**

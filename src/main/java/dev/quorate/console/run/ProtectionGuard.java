@@ -9,6 +9,7 @@ import dev.quorate.base.job.JobScope;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.OnProtected;
+import dev.quorate.kernel.command.ReplayNotes;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
@@ -44,7 +45,10 @@ record ProtectionGuard(Protection protection, Session session, boolean script) {
             case State.Open open -> {}
             case State.Locked locked -> {
                 refuseUnlessAskable(values, locked.context(), rule, asker);
-                new Confirmation(asker).of(risk(effect, values, locked.context()));
+                Risk risk = risk(effect, values, locked.context());
+                ReplayNotes.current()
+                        .warn(locked.context() + " is protected; begin the script with: unlock 15m REASON");
+                new Confirmation(asker).atTerminal(risk);
             }
             case State.Unlocked unlocked -> refuseIfNever(values, unlocked.context(), rule);
         }

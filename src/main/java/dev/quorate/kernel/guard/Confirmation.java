@@ -7,6 +7,7 @@ import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ReplayNotes;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,6 +33,16 @@ public record Confirmation(Invocation invocation) {
      */
     public void of(Risk risk) {
         of(risk, "nothing was changed");
+    }
+
+    /** Asks only an operator at a terminal. Without one, the command goes on, as it does in etcdctl. */
+    public void atTerminal(Risk risk) {
+        if (invocation.interactive()) {
+            ReplayNotes.unnoted(() -> {
+                of(risk);
+                return risk;
+            });
+        }
     }
 
     /** @param refusal the message if the operator does not agree */
@@ -66,10 +77,11 @@ public record Confirmation(Invocation invocation) {
                     ExitCode.INVALID_INPUT,
                     Refusal.NOT_ASKED));
         }
-        String answer = question.get();
+        ReplayNotes.current().warn("it asks for confirmation; without a terminal, run the script with --yes");
+        String answer = ReplayNotes.unnoted(question);
         while (answer.equals("?") && details.isPresent()) {
             details.get().run();
-            answer = question.get();
+            answer = ReplayNotes.unnoted(question);
         }
         if (!agrees(answer, risk)) {
             throw new OperatorException(

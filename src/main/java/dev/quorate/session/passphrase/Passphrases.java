@@ -6,6 +6,7 @@ import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ReplayNotes;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.session.SecretFile;
 import java.nio.file.Path;
@@ -41,16 +42,20 @@ public final class Passphrases {
 
     /** Reads the passphrase from the file or the variable that the command gives, otherwise asks for it. */
     public PassphraseSource of(Invocation invocation) {
-        return what -> given(invocation)
-                .orElseGet(() -> Passphrase.of(invocation.readSecret("Passphrase for " + what + ": ")));
+        // A step may ask on another thread, which does not know the notes of its command.
+        ReplayNotes notes = ReplayNotes.current();
+        return what -> given(invocation).orElseGet(() -> {
+            notes.addSecretVariable(PassphraseFlags.ENVIRONMENT);
+            return Passphrase.of(typed(invocation, "Passphrase for " + what + ": "));
+        });
     }
 
     /**
      * Like {@link #of}, but uses the passphrase of an unlocked key first, and asks only once for everything that a plan signs.
      */
     public PassphraseSource once(Invocation invocation) {
-        return new Remembering(key ->
-                keyring.passphrase(Path.of(key)).orElseGet(() -> of(invocation).passphraseFor(key)));
+        PassphraseSource source = of(invocation);
+        return new Remembering(key -> keyring.passphrase(Path.of(key)).orElseGet(() -> source.passphraseFor(key)));
     }
 
     /** Gets a passphrase once and returns the same one from then on. */
@@ -73,8 +78,8 @@ public final class Passphrases {
 
     /** A new passphrase, which must be typed twice unless the command gives it. */
     public Passphrase chosen(Invocation invocation, String what) {
-        Passphrase chosen =
-                given(invocation).orElseGet(() -> Passphrase.of(typedTwice(invocation, "passphrase", what)));
+        Passphrase chosen = given(invocation)
+                .orElseGet(() -> Passphrase.of(typedTwice(invocation, SecretFlags.PASSPHRASE, "passphrase", what)));
         if (chosen.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT, "the passphrase is empty", "enter a passphrase, or do not encrypt the key");
@@ -87,7 +92,7 @@ public final class Passphrases {
         char[] password = SecretFlags.NEW_PASSWORD
                 .of(invocation, environment)
                 .map(SecretFlags.Given::secret)
-                .orElseGet(() -> typedTwice(invocation, "password", user));
+                .orElseGet(() -> typedTwice(invocation, SecretFlags.NEW_PASSWORD, "password", user));
         if (password.length == 0) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT, "the password is empty", "enter a password; nothing was changed");
@@ -95,9 +100,14 @@ public final class Passphrases {
         return new String(password);
     }
 
-    private static char[] typedTwice(Invocation invocation, String kind, String what) {
-        char[] first = invocation.readSecret("New " + kind + " for " + what + ": ");
-        char[] second = invocation.readSecret("Enter it again: ");
+    private static char[] typed(Invocation invocation, String prompt) {
+        return ReplayNotes.unnoted(() -> invocation.readSecret(prompt));
+    }
+
+    private static char[] typedTwice(Invocation invocation, SecretFlags flags, String kind, String what) {
+        ReplayNotes.current().addSecretVariable(flags.variable());
+        char[] first = typed(invocation, "New " + kind + " for " + what + ": ");
+        char[] second = typed(invocation, "Enter it again: ");
         if (!Arrays.equals(first, second)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

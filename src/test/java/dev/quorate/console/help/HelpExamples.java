@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** The examples in the help of a command: the indented lines of its details that begin with its words. */
-final class HelpExamples {
+public final class HelpExamples {
     private HelpExamples() {}
 
     /** Each with its continuation lines and its here-document, without its comment. */
-    static List<String> of(CommandSpec command) {
+    public static List<String> of(CommandSpec command) {
         Pattern example = Pattern.compile(
                 "^ {2,}(" + Pattern.quote(command.words()) + "(?: <<'END'(?s:.*?)END| (?:.*\\\\\n)*.*)?)$",
                 Pattern.MULTILINE);

@@ -58,6 +58,8 @@ class GeneratedRecordingsE2E {
                     Map.of(
                             "SECRET_1",
                             "typed-in",
+                            "SECRET_2",
+                            "typed-in",
                             "OTHER",
                             etcd.endpoints().getFirst().text()),
                     List.of(file.toString(), "--dial-timeout=30s", "--command-timeout=60s"));
@@ -78,6 +80,7 @@ class GeneratedRecordingsE2E {
                 .environment("ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().text())
                 .environment("ETCDCTL_DIAL_TIMEOUT", "30s")
                 .environment("ETCDCTL_COMMAND_TIMEOUT", "60s")
+                .environment("VISUAL", "sed -i '$a more'")
                 .size(200, 60)
                 .timeout(Duration.ofMinutes(2))
                 .start()) {

@@ -40,6 +40,7 @@ final class GeneratedSession {
                 this::revert,
                 this::typedValue,
                 this::range,
+                this::edit,
                 this::member,
                 this::block,
                 this::user,
@@ -128,8 +129,8 @@ final class GeneratedSession {
     private void compaction() throws InterruptedException {
         String revision = put(key());
         put("/shared");
-        type(oneOf(List.of("compaction " + revision, "compact --physical " + revision, "compaction --keep 2"))
-                + " --yes");
+        type(oneOf(List.of("compaction " + revision, "compact --physical " + revision, "compaction --keep 2")));
+        type("yes");
     }
 
     private void revert() throws InterruptedException {
@@ -143,6 +144,12 @@ final class GeneratedSession {
         type("put " + key());
         type("- " + oneOf(VALUES));
         send("\004");
+    }
+
+    /** The editor appends a line. */
+    private void edit() throws InterruptedException {
+        type("put " + key() + " first --lease " + grant());
+        type("edit " + key());
     }
 
     private void range() throws InterruptedException {
@@ -168,5 +175,8 @@ final class GeneratedSession {
         type("user add ann");
         type("typed-in");
         assertThat(type("typed-in")).contains("export SECRET_1");
+        type("user passwd ann");
+        type("typed-in");
+        assertThat(type("typed-in")).contains("export SECRET_2");
     }
 }

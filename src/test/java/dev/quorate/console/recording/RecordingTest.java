@@ -7,6 +7,7 @@ import dev.quorate.Catalogs;
 import dev.quorate.Program;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.console.help.HelpExamples;
 import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.Lexer;
 import dev.quorate.console.line.ScriptVariables;
@@ -16,10 +17,13 @@ import dev.quorate.console.run.SecretReferences;
 import dev.quorate.console.script.CommandChecker;
 import dev.quorate.console.script.PromptStatements;
 import dev.quorate.console.script.ScriptReader;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.ReplayNotes;
 import dev.quorate.session.ContextStore;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.StateDirectory;
+import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.testing.MovableClock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +33,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,6 +163,63 @@ class RecordingTest {
                 () -> true);
 
         assertThat(Files.readString(file)).endsWith("# Ran until it was stopped from the keyboard:\n#   top\n");
+    }
+
+    /** What a script cannot run, such as {@code fg}, must become a comment. */
+    @Test
+    void theRecordingOfEveryExampleIsAScriptThatNeedsNoTerminal() throws IOException {
+        Binder binder = new Binder(Catalogs.real(home));
+        List<String> refused = new ArrayList<>();
+        for (CommandSpec command : binder.catalog().commands()) {
+            for (String example :
+                    command.words().startsWith("record ") ? List.<String>of() : HelpExamples.of(command)) {
+                Files.deleteIfExists(file);
+                notes.clear();
+                recording.start(file);
+                type(example + "\n", 0);
+                recording.stop();
+                notes.stream()
+                        .filter(note -> note.matches(".*(scripts refuse|terminal).*"))
+                        .forEach(_ -> refused.add(example));
+            }
+        }
+
+        assertThat(refused).isEmpty();
+    }
+
+    @Test
+    void aTypedPassphraseBecomesAVariableAndOnlyAnotherAnswerNeedsATerminal() throws IOException {
+        recording.start(file);
+
+        typeAsking("pki issue web --profile client", notes -> notes.addSecretVariable(PassphraseFlags.ENVIRONMENT));
+        typeAsking("recover --repair", ReplayNotes::askedOperator);
+
+        assertThat(Files.readString(file)).endsWith("""
+                # Needs a secret in the environment: export SECRET_1
+                pki issue web --profile client --%s SECRET_1
+                # Warning: your answers were not recorded, so a replay needs a terminal if it asks again
+                recover --repair
+                """.formatted(PassphraseFlags.ENVIRONMENT.name()));
+    }
+
+    @Test
+    void anEditedValueWithASecretIsNotRecorded() {
+        recording.start(file);
+
+        typeAsking("edit /app/config", notes -> notes.replaceBy("put", List.of("--", "port: 1\npassword: s3cret\n")));
+
+        assertThat(file)
+                .content()
+                .contains("put /app/config -- ${env:SECRET_1}")
+                .doesNotContain("s3cret");
+    }
+
+    private void typeAsking(String typed, Consumer<ReplayNotes> questions) {
+        Supplier<Outcome> run = () -> {
+            questions.accept(ReplayNotes.current());
+            return Outcome.DONE;
+        };
+        recording.of(new Recording.Typed(Lexer.lex(typed).lines().getFirst(), false), notes::add, run, () -> false);
     }
 
     @Test

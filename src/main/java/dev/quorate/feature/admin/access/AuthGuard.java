@@ -10,6 +10,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.JobScope;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ReplayNotes;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.session.Connections;
@@ -75,7 +76,8 @@ record AuthGuard(
         }
         String alternative =
                 session.tls().certificate().isPresent() ? " (leave empty to log in with the client certificate)" : "";
-        String password = new String(invocation.readSecret("Password for root" + alternative + ": "));
+        String password =
+                new String(ReplayNotes.unnoted(() -> invocation.readSecret("Password for root" + alternative + ": ")));
         return password.isEmpty() ? session : session.withCredentials(new Credentials(RootUser.NAME, password));
     }
 
@@ -110,6 +112,8 @@ record AuthGuard(
         if (sessions.atPrompt() && !JobScope.isActive() && sessions.current().hasEndpointsOf(sessions.standing())) {
             rootLogin.keep(typed.password());
             invocation.note("you are now logged in as root");
+            ReplayNotes.current()
+                    .warn("the commands after it need a login; run the script with --user root --password-file FILE");
         } else {
             invocation.note("to log in, add --user root to later commands");
         }
@@ -134,8 +138,6 @@ record AuthGuard(
     }
 
     private static void ask(Invocation invocation, String consequence) {
-        if (invocation.interactive()) {
-            new Confirmation(invocation).of(new Risk.Disruption(consequence));
-        }
+        new Confirmation(invocation).atTerminal(new Risk.Disruption(consequence));
     }
 }

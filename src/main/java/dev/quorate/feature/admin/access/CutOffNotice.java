@@ -70,7 +70,7 @@ record CutOffNotice(SharedServices shared) {
                 Optional.of(user));
         String consequence = "every client that logs in as %s will be refused".formatted(Quoting.of(user));
         if (shared.sessions().atPrompt()) {
-            new Confirmation(invocation).of(new Risk.Disruption(consequence));
+            new Confirmation(invocation).atTerminal(new Risk.Disruption(consequence));
         } else {
             invocation.note(consequence);
         }

@@ -30,10 +30,8 @@ final class NewPassword {
     static String of(Invocation invocation, String user) {
         String password =
                 invocation.get(INTERACTIVE) ? askTwice(invocation, user) : new String(invocation.readSecret(""));
-        if (invocation.command().flags().contains(GIVEN)) {
-            // A recording replaces the value of this flag with a variable.
-            ReplayNotes.current().addWords(List.of("--" + GIVEN.name(), "typed"));
-        }
+        // A recording replaces the value of this flag with a variable.
+        ReplayNotes.current().addWords(List.of("--" + GIVEN.name(), "typed"));
         return password;
     }
 

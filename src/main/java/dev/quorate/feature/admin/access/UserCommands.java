@@ -64,7 +64,7 @@ record UserCommands(Connections connections, CutOffNotice notice, boolean asEtcd
                         .effect(Effect.DISRUPTS)
                         .details(PASSWORD_DETAILS)
                         .arguments(AccessWords.USER_WITH_PASSWORD)
-                        .flags(NewPassword.INTERACTIVE)
+                        .flags(NewPassword.INTERACTIVE, NewPassword.GIVEN)
                         .runs(this::changePassword),
                 command("user grant-role", "Grants a role to a user")
                         .example("user grant-role ann app")
@@ -109,8 +109,10 @@ record UserCommands(Connections connections, CutOffNotice notice, boolean asEtcd
 
     private void changePassword(Invocation invocation) throws InterruptedException {
         String user = invocation.get(AccessWords.USER_WITH_PASSWORD);
-        notice.beforeNewPassword(invocation, user);
-        String password = NewPassword.of(invocation, user);
+        if (!invocation.given(NewPassword.GIVEN)) {
+            notice.beforeNewPassword(invocation, user);
+        }
+        String password = invocation.get(NewPassword.GIVEN).orElseGet(() -> NewPassword.of(invocation, user));
         refuseEmpty(user, password);
         invocation.print(ChangeView.ofPassword(user, access().changePassword(user, password)));
     }

@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.cluster;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ReplayNotes;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.Example;
 import dev.quorate.model.spec.source.HostTable;
@@ -81,7 +82,14 @@ record InitRequest(String name, List<NodeSpec> members, Optional<Example> like) 
 
         String name() {
             String name = invocation.readLine("name of the cluster [prod]: ").strip();
-            return name.isEmpty() ? "prod" : name;
+            String chosen = name.isEmpty() ? "prod" : name;
+            ReplayNotes.current().addWords(List.of(chosen));
+            return chosen;
+        }
+
+        private static List<String> flagOf(NodeSpec member) {
+            String host = member.host().map("@"::concat).orElse("");
+            return List.of("--member", member.name() + "=" + member.address() + host);
         }
 
         private void take(NodeSpec member, List<NodeSpec> members) {
@@ -103,6 +111,7 @@ record InitRequest(String name, List<NodeSpec> members, Optional<Example> like) 
             while (true) {
                 String text = invocation.readLine("member " + (members.size() + 1) + ": ");
                 if (text.isBlank()) {
+                    members.forEach(member -> ReplayNotes.current().addWords(flagOf(member)));
                     return members;
                 }
                 Imported result = HostTable.parse(text);

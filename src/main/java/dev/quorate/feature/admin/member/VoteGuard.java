@@ -42,9 +42,10 @@ record VoteGuard(Connections connections) {
         String safer = " To avoid this, use --learner.";
         if (!now.survives(after)) {
             new Confirmation(invocation)
-                    .of(new Risk.Loss(consequence + " It will not accept writes during that time." + safer, name));
+                    .atTerminal(
+                            new Risk.Loss(consequence + " It will not accept writes during that time." + safer, name));
         } else if (atPrompt && now.tolerance() > 0 && after.tolerance() == 0) {
-            new Confirmation(invocation).of(new Risk.Disruption(consequence + safer));
+            new Confirmation(invocation).atTerminal(new Risk.Disruption(consequence + safer));
         } else {
             invocation.note(consequence);
         }
@@ -69,7 +70,8 @@ record VoteGuard(Connections connections) {
         Quorum after = QuorumPolicy.mayStop(state.get(), moving.get().name()).votes();
         String consequence = "The other members will connect to %s at %s. Until it responds at that address, %s"
                 .formatted(moving.get().name(), String.join(",", urls.list()), counted(after));
-        new Confirmation(invocation).of(new Risk.Loss(consequence, moving.get().name()));
+        new Confirmation(invocation)
+                .atTerminal(new Risk.Loss(consequence, moving.get().name()));
     }
 
     private static void refuseForgottenLearner(MemberState moving, ClusterState state) {
@@ -181,7 +183,7 @@ record VoteGuard(Connections connections) {
         }
         String consequence =
                 leaving.name() + " will be permanently removed from the cluster. Afterwards, " + counted(after);
-        new Confirmation(invocation).of(new Risk.Loss(consequence, leaving.name()));
+        new Confirmation(invocation).atTerminal(new Risk.Loss(consequence, leaving.name()));
     }
 
     private static Optional<MemberState> member(Optional<ClusterState> state, long id) {

@@ -33,7 +33,7 @@ record CompactionGuard(Connections connections, Sessions sessions, UndoJournal j
         String undo = endsUndo(now.clusterId(), revision)
                 ? " Your last write can then not be undone with kv revert --last."
                 : "";
-        new Confirmation(invocation).of(new Risk.Disruption(history + " Current values are kept." + undo));
+        new Confirmation(invocation).atTerminal(new Risk.Disruption(history + " Current values are kept." + undo));
     }
 
     /** An undo reads the revision before the write, unless it has a file. */

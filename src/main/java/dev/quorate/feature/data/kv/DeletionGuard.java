@@ -22,7 +22,7 @@ record DeletionGuard(Connections connections, Sessions sessions) {
         }
         Deletion deletion = Deletion.of(connections.client().keys(), range);
         if (deletion.count() > 0) {
-            new Confirmation(invocation).of(risk(range, deletion));
+            new Confirmation(invocation).atTerminal(risk(range, deletion));
         }
     }
 

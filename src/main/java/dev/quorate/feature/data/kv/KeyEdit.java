@@ -72,8 +72,10 @@ record KeyEdit(Connections connections, UndoJournal journal, EditorProgram edito
                     json.map(value -> Bytes.of(value.restyled(typed.word()))).orElse(typed);
             if (now.equals(before)) {
                 invocation.note("the value is unchanged, so nothing was written");
+                ReplayNotes.current().omit();
             } else {
                 write(new Change(key, present, now), file);
+                ReplayNotes.current().replaceBy("put", wordsOfPut(present, now));
                 if (invocation.interactive()) {
                     ValueDifference.of(opened.word(), typed.word()).forEach(invocation::note);
                 }
@@ -83,6 +85,11 @@ record KeyEdit(Connections connections, UndoJournal journal, EditorProgram edito
             throw OperatorException.of(
                     ExitCode.IO, "the value cannot be edited in a temporary file: " + e.getMessage(), e);
         }
+    }
+
+    private static List<String> wordsOfPut(Optional<KeyValue> present, Bytes value) {
+        boolean leased = present.isPresent() && present.get().lease() != 0;
+        return leased ? List.of("--ignore-lease", "--", value.word()) : List.of("--", value.word());
     }
 
     /** At a terminal, the operator can correct a text that is no longer valid. */

@@ -12,6 +12,7 @@ import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ReplayNotes;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
 import java.nio.file.Path;
@@ -154,7 +155,8 @@ final class MirrorArguments {
         if (colon >= 0) {
             return Optional.of(new EtcdSettings.Credentials(user.substring(0, colon), user.substring(colon + 1)));
         }
-        return Optional.of(
-                new EtcdSettings.Credentials(user, new String(invocation.readSecret("Destination Password: "))));
+        String password = new String(invocation.readSecret("Destination Password: "));
+        ReplayNotes.current().addWords(List.of("--" + PASSWORD.name(), "typed"));
+        return Optional.of(new EtcdSettings.Credentials(user, password));
     }
 }

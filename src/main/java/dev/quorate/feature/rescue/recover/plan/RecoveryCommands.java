@@ -33,6 +33,7 @@ import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ReplayNotes;
 import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.model.spec.NodeSpec;
@@ -152,7 +153,9 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
     }
 
     private void setPassword(Invocation invocation) throws Exception {
-        Supplier<String> password = () -> shared.passphrases().newPassword(invocation, RootCertificate.USER);
+        ReplayNotes notes = ReplayNotes.current(); // a step asks, on another thread
+        Supplier<String> password =
+                () -> notes.during(() -> shared.passphrases().newPassword(invocation, RootCertificate.USER));
         shared.operations()
                 .run(
                         invocation,
