@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public record ContextStore(StateDirectory stateDirectory) {
 
     private static final String FILE = "context";
+    private static final String PASSWORD = "context-password";
 
     /**
      * Next to the context file and not in it, so that saving the context again under the same name does not remove the
@@ -63,10 +64,25 @@ public record ContextStore(StateDirectory stateDirectory) {
         write(stateDirectory.cluster(context.name()).resolve(FILE), text);
     }
 
-    /** Deletes the context. Other files of the cluster are kept. */
+    /** Where {@link #saveLogin} keeps the password. */
+    public Path passwordFile(String name) {
+        return stateDirectory.cluster(name).resolve(PASSWORD).toAbsolutePath().normalize();
+    }
+
+    void saveLogin(String name, String user, String password) {
+        SettingValues values = get(name).values();
+        write(passwordFile(name), password + "\n");
+        save(new Context(
+                name,
+                values.with(SettingName.USER, user)
+                        .with(SettingName.PASSWORD_FILE, passwordFile(name).toString())));
+    }
+
+    /** Deletes the context and its password. Other files of the cluster are kept. */
     public void delete(String name) {
         get(name);
         try {
+            Files.deleteIfExists(passwordFile(name));
             Files.delete(stateDirectory.cluster(name).resolve(FILE));
         } catch (IOException e) {
             throw OperatorException.of(ExitCode.IO, "cannot delete context " + name + ": " + e.getMessage());

@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -40,6 +41,11 @@ public record InstalledServices(ClusterDirectory cluster) {
             return values.getOrDefault("upload", "");
         }
 
+        /** The user as whom it logs in with a password. */
+        public Optional<String> user() {
+            return Optional.ofNullable(values.get("user"));
+        }
+
         public Sources sources() {
             return new Sources(file("login"), file("rclone"), file("package"));
         }
@@ -56,6 +62,17 @@ public record InstalledServices(ClusterDirectory cluster) {
                 .filter(name -> name.startsWith(prefix))
                 .collect(Collectors.toMap(name -> name.substring(prefix.length()), all::getProperty));
         return values.isEmpty() ? Optional.empty() : Optional.of(new Service(values));
+    }
+
+    /** The members that have a service of this kind, sorted. */
+    List<String> members(Kind kind) {
+        return read().stringPropertyNames().stream()
+                .map(name -> name.split("/", 3))
+                .filter(parts -> parts.length == 3 && parts[0].equals(kind.name()))
+                .map(parts -> parts[1])
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** A cluster has only one agent, so a new one replaces that of any member. */

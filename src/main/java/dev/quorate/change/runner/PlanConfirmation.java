@@ -14,6 +14,7 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.StepOutcome;
@@ -177,6 +178,9 @@ record PlanConfirmation(
      * step is refused, or if the operation needs every member.
      */
     private static boolean stops(StepOutcome obstacle, KnownCluster cluster, ClusterOperation operation) {
+        if (obstacle.refused() && obstacle.step() instanceof CheckStep check && check.stopsPlan()) {
+            return true;
+        }
         String target = obstacle.step().target();
         return cluster.spec()
                 .member(target)

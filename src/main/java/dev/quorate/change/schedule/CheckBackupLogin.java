@@ -29,13 +29,25 @@ public record CheckBackupLogin(OperationContext cluster, NodeLayout member, Snap
 
     @Override
     public StepState inspect() {
-        if (schedule.logins().etcd().isPresent()
-                || asService().filter(this::isRefused).isEmpty()) {
-            return StepState.done();
+        Optional<EtcdSettings.Credentials> login = schedule.logins().credentials();
+        if (login.isPresent()) {
+            return isRefused(cluster.settings(List.of(member)).withCredentials(login.get()))
+                    ? StepState.blocked(
+                            "etcd refuses the password of %s, or that user lacks the role root"
+                                    .formatted(login.get().user()),
+                            "use the present password of a user who has the role root")
+                    : StepState.done();
         }
-        return StepState.blocked(
-                "authentication is enabled, and a backup needs the login of a user who has the role root",
-                "write USER:PASSWORD to a file, and add --login-file FILE");
+        return asService().filter(this::isRefused).isEmpty()
+                ? StepState.done()
+                : StepState.blocked(
+                        "authentication is enabled, and a backup needs the login of a user who has the role root",
+                        "add --copy-login to give the hosts your own login, or --login-file FILE with USER:PASSWORD");
+    }
+
+    @Override
+    public boolean stopsPlan() {
+        return true;
     }
 
     /** Empty if the service uses a certificate of which this machine has no copy. */

@@ -1,5 +1,6 @@
 package dev.quorate.change.schedule;
 
+import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
@@ -52,6 +54,20 @@ public record SnapshotSchedule(
      * @param rclone the content of rclone's configuration file; empty to use that of root on the host
      */
     public record Logins(Optional<String> etcd, Optional<String> rclone) {
+        public Optional<Credentials> credentials() {
+            return etcd.map(login -> login.split(":", 2)).map(parts -> new Credentials(parts[0], parts[1]));
+        }
+
+        public Optional<String> user() {
+            return credentials().map(Credentials::user);
+        }
+
+        /** What a plan must say about the login, as the end of a sentence. */
+        public String statement() {
+            return user().map(user -> "; the password of " + user + " is stored there, and only root can read it")
+                    .orElse("");
+        }
+
         @Override
         public String toString() {
             return "Logins";
@@ -86,6 +102,13 @@ public record SnapshotSchedule(
         values.put("keep_uploaded", upload.keep().map(String::valueOf).orElse("all"));
         values.put("every_member", Boolean.toString(everyMember));
         values.put("compress", Boolean.toString(compress));
+        return values;
+    }
+
+    /** The {@link #values}, and the name of the user, for the record on this machine. */
+    public Map<String, String> recorded() {
+        Map<String, String> values = values();
+        logins.user().ifPresent(user -> values.put("user", user));
         return values;
     }
 

@@ -22,7 +22,7 @@ final class SharedBackups {
 
     private static final String REMOTE = "\\w[\\w.+@ -]*:.*";
     private static final Pattern SETTING = Pattern.compile(
-            "(TIMER|AGENT)/[\\w.-]+/(every|directory|keep|within|upload|keep_uploaded|every_member|compress)");
+            "(TIMER|AGENT)/[\\w.-]+/(every|directory|keep|within|upload|keep_uploaded|every_member|compress|user)");
 
     private SharedBackups() {}
 

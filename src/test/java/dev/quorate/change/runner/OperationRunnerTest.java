@@ -36,11 +36,13 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
@@ -195,6 +197,34 @@ class OperationRunnerTest {
                         "raise flag on all 3 members")
                 .containsOnlyOnce("flags will fly");
         assertThat(invocation.written()).containsOnlyOnce("Raise flag on etcd1, etcd2 and etcd3");
+    }
+
+    @Test
+    void doesNotAskAboutAPlanWhoseCheckRefusesIt() {
+        record Refuse(StepLabel label) implements CheckStep {
+            @Override
+            public StepState inspect() {
+                return StepState.blocked("no login", "log in");
+            }
+
+            @Override
+            public boolean stopsPlan() {
+                return true;
+            }
+        }
+        var operation = new RaiseFlag(false) {
+            @Override
+            public List<Stage> plan(OperationContext cluster) {
+                return List.of(
+                        Stage.of(new Refuse(new StepLabel("check backup login", "etcd1"))),
+                        super.plan(cluster).getFirst());
+            }
+        };
+
+        assertThatThrownBy(() -> runner().run(line().atTerminal().typing("yes"), cluster, operation))
+                .hasMessageContaining("cannot back up etcd1");
+
+        assertThat(events).isEmpty();
     }
 
     @Test

@@ -5,8 +5,6 @@ import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.EtcdctlMode;
-import dev.quorate.session.Session;
-import dev.quorate.session.SettingName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,21 +20,17 @@ public record AccessFeature(SharedServices shared, List<String> watchdog) implem
     @Override
     public List<CommandGroup> commands() {
         CutOffNotice notice = new CutOffNotice(shared);
+        OwnLogins own = new OwnLogins(shared);
         return List.of(
                 new AuthCommands(
                         shared.connections(),
                         new AuthGuard(
-                                shared.sessions(), shared.connections(), shared.clients(), watchdog, this::logInAsRoot),
-                        notice::beforeEnabling),
-                new UserCommands(shared.connections(), notice, EtcdctlMode.isOn(shared.environment())),
+                                shared.sessions(), shared.connections(), shared.clients(), watchdog, own::stayLoggedIn),
+                        notice::beforeEnabling,
+                        own::afterEnabling),
+                new UserCommands(shared.connections(), notice, own, EtcdctlMode.isOn(shared.environment())),
                 new RoleCommands(shared.connections()),
                 new AccessCommands(shared.connections()));
-    }
-
-    private void logInAsRoot(String password) {
-        Session root = shared.resolver().with(shared.sessions().standing(), SettingName.USER, RootUser.NAME);
-        shared.connections().rememberPassword(root, password);
-        shared.sessions().change(root);
     }
 
     /** Does the work of the process that {@code watchdog} starts. */

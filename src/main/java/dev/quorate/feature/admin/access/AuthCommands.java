@@ -16,7 +16,8 @@ import java.time.Duration;
 import java.util.List;
 
 /** {@code auth …}. */
-record AuthCommands(Connections connections, AuthGuard guard, AuthGuard.Notice notice) implements CommandGroup {
+record AuthCommands(Connections connections, AuthGuard guard, AuthGuard.Notice notice, AuthGuard.Notice afterwards)
+        implements CommandGroup {
 
     private static final Flag<Duration> CONFIRM_WITHIN = Flag.value(
             "confirm-within",
@@ -41,9 +42,10 @@ record AuthCommands(Connections connections, AuthGuard guard, AuthGuard.Notice n
                             if the console is killed. In a script or with --yes, authentication is enabled immediately, as
                             etcdctl does.
 
+                            At the prompt, the console stays logged in as root, and offers to save that login in the context.
+
                               user add root
                               auth enable
-                              set user root
                             """)
                         .flags(CONFIRM_WITHIN, VERIFY_LOGIN)
                         .runs(this::enable),
@@ -68,6 +70,7 @@ record AuthCommands(Connections connections, AuthGuard guard, AuthGuard.Notice n
             access.enable();
         }
         invocation.print(switched(true));
+        afterwards.show(invocation);
     }
 
     private void disable(Invocation invocation) {

@@ -32,7 +32,7 @@ record AuthGuard(
     /** Lets later commands use the password that the operator has typed for root. */
     @FunctionalInterface
     interface RootLogin {
-        void keep(String password);
+        void keep(Invocation invocation, Credentials typed);
     }
 
     /** Tells the operator which clients are affected. */
@@ -110,10 +110,7 @@ record AuthGuard(
     /** The password must not reach another cluster than the one for which it was typed. */
     private void stayLoggedIn(Invocation invocation, Credentials typed) {
         if (sessions.atPrompt() && !JobScope.isActive() && sessions.current().hasEndpointsOf(sessions.standing())) {
-            rootLogin.keep(typed.password());
-            invocation.note("you are now logged in as root");
-            ReplayNotes.current()
-                    .warn("the commands after it need a login; run the script with --user root --password-file FILE");
+            rootLogin.keep(invocation, typed);
         } else {
             invocation.note("to log in, add --user root to later commands");
         }

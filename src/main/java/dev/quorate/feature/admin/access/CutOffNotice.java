@@ -4,7 +4,7 @@ import dev.quorate.adapter.etcd.Access;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.IssuedCertificate;
-import dev.quorate.backup.schedule.InstalledServices;
+import dev.quorate.backup.schedule.BackupLogins;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.clients.ClientConnection;
 import dev.quorate.cluster.clients.ClientSurvey;
@@ -27,7 +27,6 @@ import dev.quorate.session.clients.SeenApplication;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -211,17 +210,12 @@ record CutOffNotice(SharedServices shared) {
     }
 
     private static List<String> backups(KnownCluster cluster, Optional<String> user) {
-        var installed = new InstalledServices(cluster.clusterDirectory());
-        boolean affected = cluster.spec().members().stream()
-                .flatMap(member -> Arrays.stream(InstalledServices.Kind.values())
-                        .flatMap(kind -> installed.of(kind, member.name()).stream()))
-                .anyMatch(service -> service.sources().login().isPresent() == user.isPresent());
-        if (!affected) {
+        if (!new BackupLogins(cluster.clusterDirectory()).concern(user)) {
             return List.of();
         }
         return List.of(user.map(name -> "If the backups on the hosts log in as " + Quoting.of(name) + ", they")
                         .orElse("The backups on the hosts have no login, so they")
-                + " will fail until you set them up again with --login-file.");
+                + " will fail until you run snapshot schedule again. That command is shown afterwards.");
     }
 
     private void addConnections(KnownCluster cluster, List<String> lines, List<String> gaps)

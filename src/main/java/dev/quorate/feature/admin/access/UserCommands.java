@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.access;
 import static dev.quorate.feature.admin.access.AccessWords.command;
 
 import dev.quorate.adapter.etcd.Access;
+import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
@@ -17,7 +18,8 @@ import dev.quorate.session.Connections;
 import java.util.List;
 
 /** {@code user …}. */
-record UserCommands(Connections connections, CutOffNotice notice, boolean asEtcdctl) implements CommandGroup {
+record UserCommands(Connections connections, CutOffNotice notice, OwnLogins own, boolean asEtcdctl)
+        implements CommandGroup {
 
     private static final String ADD_DETAILS = """
             Asks for the password twice. With --interactive=false, the password is read from standard input.
@@ -31,7 +33,8 @@ record UserCommands(Connections connections, CutOffNotice notice, boolean asEtcd
     private static final String PASSWORD_DETAILS = """
             Asks for the password twice. With --interactive=false, the password is read from standard input.
             Clients that have the old password are refused at once. At a terminal, Quorate first shows which clients
-            these may be.""";
+            these may be. A password that Quorate has saved in the context is updated. If the backups on the hosts
+            log in as the user, Quorate shows the command that gives them the new password.""";
     private static final Argument<String> NEW_USER =
             Argument.required("user[:password]", ValueTypes.LOGIN.named("user"), "name of the new user");
     private static final Flag<Boolean> DETAIL = Flag.bool("detail", "also show the permissions of each role");
@@ -88,6 +91,7 @@ record UserCommands(Connections connections, CutOffNotice notice, boolean asEtcd
         String user = invocation.get(AccessWords.USER);
         notice.confirmDeletion(invocation, user);
         invocation.print(ChangeView.ofUser(user, "deleted", access().deleteUser(user)));
+        own.warnOfBackups(invocation, user);
     }
 
     private void get(Invocation invocation) {
@@ -115,6 +119,7 @@ record UserCommands(Connections connections, CutOffNotice notice, boolean asEtcd
         String password = invocation.get(NewPassword.GIVEN).orElseGet(() -> NewPassword.of(invocation, user));
         refuseEmpty(user, password);
         invocation.print(ChangeView.ofPassword(user, access().changePassword(user, password)));
+        own.afterNewPassword(invocation, new Credentials(user, password));
     }
 
     /** etcd and etcdctl accept an empty password, which usually comes from an unset variable or an empty file. */

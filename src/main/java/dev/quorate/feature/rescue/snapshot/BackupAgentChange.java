@@ -63,12 +63,13 @@ record BackupAgentChange(
     public Risk risk(PlanReport preview) {
         return new Risk.Disruption(
                 ("the host of %s will save every change to %s, save a snapshot every %s, and keep at least"
-                                + " the newest %d snapshots")
+                                + " the newest %d snapshots%s")
                         .formatted(
                                 member,
                                 service.destination(member),
                                 DurationText.text(service.settings().every()),
-                                service.settings().keep()));
+                                service.settings().keep(),
+                                service.settings().logins().statement()));
     }
 
     @Override

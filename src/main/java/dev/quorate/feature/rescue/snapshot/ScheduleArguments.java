@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
 import dev.quorate.backup.schedule.InstalledServices;
 import dev.quorate.backup.schedule.ScheduleLayout;
 import dev.quorate.backup.snapshot.RcloneStorage;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The flags of {@code snapshot schedule}. */
 final class ScheduleArguments {
@@ -49,6 +51,9 @@ final class ScheduleArguments {
             "rclone configuration to copy to the hosts (default: root's configuration on each host)");
     private static final Flag<Optional<Path>> LOGIN = Flag.optional(
             "login-file", FILE, "file with USER:PASSWORD of a user who has the root role, to copy to the hosts");
+    private static final Flag<Boolean> COPY_LOGIN = Flag.bool(
+            "copy-login",
+            "copy the user and password with which you are logged in to the hosts, instead of --login-file");
 
     static final Flag<Boolean> CONTINUOUS = Flag.bool(
             "continuous", "install a backup agent (snapshot follow) on one host, which also saves every change");
@@ -69,6 +74,7 @@ final class ScheduleArguments {
             KEEP_UPLOADED,
             RCLONE,
             LOGIN,
+            COPY_LOGIN,
             SnapshotCommands.COMPRESS,
             CONTINUOUS,
             PACKAGE
@@ -77,7 +83,11 @@ final class ScheduleArguments {
 
     /** @param members those that the line names */
     static BackupAgentChange agent(
-            Values values, KnownCluster cluster, List<String> members, StateDirectory stateDirectory) {
+            Values values,
+            KnownCluster cluster,
+            List<String> members,
+            StateDirectory stateDirectory,
+            SnapshotSchedule.Logins logins) {
         refuseIf(members.size() > 1, "a continuous backup runs on only one host", "specify --member only once");
         refuseIf(values.given(KEEP_UPLOADED), "--keep-uploaded does not apply to --continuous", "use --keep instead");
         refuseIf(
@@ -89,7 +99,7 @@ final class ScheduleArguments {
                 : cluster.member(members.getFirst()).name();
         return new BackupAgentChange(
                 member,
-                new BackupAgentService(schedule(values, cluster.name(), false)),
+                new BackupAgentService(schedule(values, cluster.name(), false, logins)),
                 values.get(PACKAGE).map(QuoratePackage::archive).orElseGet(QuoratePackage::running),
                 stateDirectory);
     }
@@ -100,8 +110,33 @@ final class ScheduleArguments {
         }
     }
 
-    /** @throws OperatorException if a file cannot be read */
-    static SnapshotSchedule schedule(Values values, String cluster, boolean everyMember) {
+    /**
+     * @param own the login of the session for this cluster; may ask for the password
+     * @throws OperatorException if a file cannot be read
+     */
+    static SnapshotSchedule.Logins logins(Values values, Supplier<Optional<Credentials>> own) {
+        refuseIf(
+                values.get(COPY_LOGIN) && values.given(LOGIN),
+                "--copy-login and --login-file cannot be used together",
+                "specify only one of them");
+        SnapshotSchedule.Logins inFiles = ScheduleReader.logins(values.get(LOGIN), values.get(RCLONE));
+        if (!values.get(COPY_LOGIN)) {
+            return inFiles;
+        }
+        Credentials login = own.get()
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.BAD_ARGUMENTS,
+                        "--copy-login requires a login with a password, but you have none for this cluster",
+                        "add --user root"));
+        refuseIf(
+                login.user().contains(":"),
+                "a backup cannot log in as a user whose name has a colon",
+                "log in as another user");
+        return new SnapshotSchedule.Logins(Optional.of(login.user() + ":" + login.password()), inFiles.rclone());
+    }
+
+    static SnapshotSchedule schedule(
+            Values values, String cluster, boolean everyMember, SnapshotSchedule.Logins logins) {
         refuseIf(
                 values.get(KEEP_UPLOADED).isPresent() && values.get(UPLOAD).isEmpty(),
                 "--keep-uploaded requires --upload",
@@ -118,7 +153,7 @@ final class ScheduleArguments {
                 values.get(SnapshotDirectoryCommands.WITHIN),
                 new SnapshotSchedule.Upload(values.get(UPLOAD).orElse(""), values.get(KEEP_UPLOADED)),
                 everyMember,
-                ScheduleReader.logins(values.get(LOGIN), values.get(RCLONE)),
+                logins,
                 values.get(SnapshotCommands.COMPRESS));
     }
 

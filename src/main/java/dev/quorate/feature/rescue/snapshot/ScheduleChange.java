@@ -80,7 +80,7 @@ record ScheduleChange(Set<String> members, Optional<SnapshotSchedule> schedule) 
     @Override
     public Risk risk(PlanReport preview) {
         return new Risk.Disruption(schedule.map(wanted ->
-                        "each host will save a snapshot to %s every %s, and keep at least the newest %d snapshots%s"
+                        "each host will save a snapshot to %s every %s, and keep at least the newest %d snapshots%s%s"
                                 .formatted(
                                         wanted.directory(),
                                         DurationText.text(wanted.every()),
@@ -90,7 +90,8 @@ record ScheduleChange(Set<String> members, Optional<SnapshotSchedule> schedule) 
                                                 .map(count -> "; in %s it will keep %d"
                                                         .formatted(
                                                                 wanted.upload().location(), count))
-                                                .orElse("")))
+                                                .orElse(""),
+                                        wanted.logins().statement()))
                 .orElse("these hosts will stop saving snapshots; existing snapshots are kept"));
     }
 

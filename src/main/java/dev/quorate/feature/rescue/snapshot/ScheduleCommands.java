@@ -47,7 +47,7 @@ record ScheduleCommands(
             is saved immediately, as a test. To change the schedule, run the command again with all flags. Also
             run it again after adding members; doctor reminds you. --upload requires rclone on the
             hosts. Uploaded snapshots are deleted only with --keep-uploaded, and never while the host still
-            has them.
+            has them. If authentication is enabled, add --copy-login or --login-file.
 
             With --continuous, the command instead installs Quorate and a service that runs snapshot follow, on
             the host of the first member or of --member. The service writes to --upload if given, otherwise to
@@ -103,23 +103,29 @@ record ScheduleCommands(
             change(
                     invocation,
                     cluster,
-                    Optional.of(ScheduleArguments.schedule(invocation, cluster.name(), everyMember)));
+                    Optional.of(ScheduleArguments.schedule(
+                            invocation, cluster.name(), everyMember, logins(invocation, cluster))));
         }
         ShareJournal.run(operations.get(), invocation, cluster);
     }
 
     private void installAgent(Invocation invocation, KnownCluster cluster) throws Exception {
-        BackupAgentChange agent =
-                ScheduleArguments.agent(invocation, cluster, invocation.get(MEMBERS), backups.stateDirectory());
+        BackupAgentChange agent = ScheduleArguments.agent(
+                invocation, cluster, invocation.get(MEMBERS), backups.stateDirectory(), logins(invocation, cluster));
         agents(cluster).around(invocation, () -> operations.get().run(invocation, cluster, agent));
         if (!invocation.dryRun()) {
             new InstalledServices(cluster.clusterDirectory())
                     .record(
                             InstalledServices.Kind.AGENT,
                             Set.of(agent.member()),
-                            agent.service().settings().values(),
+                            agent.service().settings().recorded(),
                             ScheduleArguments.sources(invocation));
         }
+    }
+
+    private SnapshotSchedule.Logins logins(Invocation invocation, KnownCluster cluster) {
+        return ScheduleArguments.logins(
+                invocation, () -> operations.get().access().saved().login(cluster.spec()));
     }
 
     private void remove(Invocation invocation) throws Exception {
@@ -143,7 +149,10 @@ record ScheduleCommands(
         var installed = new InstalledServices(cluster.clusterDirectory());
         schedule.ifPresentOrElse(
                 wanted -> installed.record(
-                        InstalledServices.Kind.TIMER, members, wanted.values(), ScheduleArguments.sources(invocation)),
+                        InstalledServices.Kind.TIMER,
+                        members,
+                        wanted.recorded(),
+                        ScheduleArguments.sources(invocation)),
                 () -> installed.forget(members));
         askAndRecord(cluster);
     }

@@ -95,7 +95,8 @@ class AuthTrialIT {
             Values values = Lines.bind(
                     new AuthCommands(
                                     connections,
-                                    new AuthGuard(sessions, connections, CLIENTS, List.of("false"), _ -> {}),
+                                    new AuthGuard(sessions, connections, CLIENTS, List.of("false"), (_, _) -> {}),
+                                    _ -> {},
                                     _ -> {})
                             .commands(),
                     Stream.concat(Stream.of("auth", "enable"), Stream.of(flags)).toList());

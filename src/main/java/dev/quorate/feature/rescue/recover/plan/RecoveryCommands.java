@@ -1,8 +1,10 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
 import dev.quorate.backup.destination.PointFlags;
 import dev.quorate.backup.salvage.OmittedKeys;
+import dev.quorate.backup.schedule.BackupLogins;
 import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -37,6 +39,7 @@ import dev.quorate.kernel.command.ReplayNotes;
 import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.KeptLogin;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
@@ -46,6 +49,7 @@ import dev.quorate.session.passphrase.SudoFlags;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -153,14 +157,28 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
     }
 
     private void setPassword(Invocation invocation) throws Exception {
+        KnownCluster cluster = choice.cluster(invocation);
         ReplayNotes notes = ReplayNotes.current(); // a step asks, on another thread
-        Supplier<String> password =
-                () -> notes.during(() -> shared.passphrases().newPassword(invocation, RootCertificate.USER));
+        var typed = new AtomicReference<String>();
+        Supplier<String> password = () -> {
+            String chosen = notes.during(() -> shared.passphrases().newPassword(invocation, RootCertificate.USER));
+            typed.set(chosen);
+            return chosen;
+        };
         shared.operations()
                 .run(
                         invocation,
-                        choice.cluster(invocation),
+                        cluster,
                         new RecoverAuthentication(password, shared.passphrases().once(invocation)));
+        Optional.ofNullable(typed.get()).ifPresent(chosen -> followPassword(invocation, cluster, chosen));
+    }
+
+    private void followPassword(Invocation invocation, KnownCluster cluster, String password) {
+        new KeptLogin(shared.contexts(), shared.resolver(), shared.sessions(), shared.connections())
+                .follow(Optional.of(cluster.name()), new Credentials(RootCertificate.USER, password), invocation::note);
+        new BackupLogins(cluster.clusterDirectory())
+                .afterChangeOf(RootCertificate.USER)
+                .forEach(invocation::note);
     }
 
     private void restore(Invocation invocation) throws Exception {
