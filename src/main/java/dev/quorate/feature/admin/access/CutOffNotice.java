@@ -215,7 +215,7 @@ record CutOffNotice(SharedServices shared) {
         }
         return List.of(user.map(name -> "If the backups on the hosts log in as " + Quoting.of(name) + ", they")
                         .orElse("The backups on the hosts have no login, so they")
-                + " will fail until you run snapshot schedule again. That command is shown afterwards.");
+                + " will fail until you set them up again. The command for that is shown afterwards.");
     }
 
     private void addConnections(KnownCluster cluster, List<String> lines, List<String> gaps)

@@ -147,12 +147,9 @@ record ScheduleCommands(
             return;
         }
         var installed = new InstalledServices(cluster.clusterDirectory());
+        InstalledServices.Sources sources = ScheduleArguments.sources(invocation);
         schedule.ifPresentOrElse(
-                wanted -> installed.record(
-                        InstalledServices.Kind.TIMER,
-                        members,
-                        wanted.recorded(),
-                        ScheduleArguments.sources(invocation)),
+                wanted -> installed.record(InstalledServices.Kind.TIMER, members, wanted.recorded(), sources),
                 () -> installed.forget(members));
         askAndRecord(cluster);
     }

@@ -47,6 +47,7 @@ import dev.quorate.session.passphrase.NewPasswordFlags;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -161,15 +162,11 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
         ReplayNotes notes = ReplayNotes.current(); // a step asks, on another thread
         var typed = new AtomicReference<String>();
         Supplier<String> password = () -> {
-            String chosen = notes.during(() -> shared.passphrases().newPassword(invocation, RootCertificate.USER));
-            typed.set(chosen);
-            return chosen;
+            typed.set(notes.during(() -> shared.passphrases().newPassword(invocation, RootCertificate.USER)));
+            return Objects.requireNonNull(typed.get());
         };
-        shared.operations()
-                .run(
-                        invocation,
-                        cluster,
-                        new RecoverAuthentication(password, shared.passphrases().once(invocation)));
+        var recovery = new RecoverAuthentication(password, shared.passphrases().once(invocation));
+        shared.operations().run(invocation, cluster, recovery);
         Optional.ofNullable(typed.get()).ifPresent(chosen -> followPassword(invocation, cluster, chosen));
     }
 
