@@ -106,7 +106,7 @@ class TypedExamplesE2E {
     }
 
     /** Types a line of the script, and returns what was shown until its end or its interruption. */
-    private static String type(TerminalDriver console, String line) throws InterruptedException {
+    static String type(TerminalDriver console, String line) throws InterruptedException {
         String[] parts = line.split(" ~ ", 2);
         int begin = console.transcript().length();
         console.enter(parts[0]);
@@ -137,7 +137,7 @@ class TypedExamplesE2E {
         }
     }
 
-    private static boolean atPrompt(Screen screen) {
+    static boolean atPrompt(Screen screen) {
         return screen.cursorLine().endsWith("›");
     }
 
