@@ -22,6 +22,9 @@ public record SshSpec(
         Optional<Path> knownHosts,
         Optional<Boolean> acceptNew) {
 
+    /** The regular expression for a user name. */
+    public static final String USER_NAME = "[A-Za-z0-9_][A-Za-z0-9_.@+-]*";
+
     public static final SshSpec UNSET = new SshSpec(
             Optional.empty(),
             OptionalInt.empty(),

@@ -18,7 +18,7 @@ final class SshKeys {
             "[A-Za-z0-9_][A-Za-z0-9_.-]*|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*(%[A-Za-z0-9]+)?",
             "specify an address, a DNS name or a Host from ~/.ssh/config");
 
-    private static final String USER_TEXT = "[A-Za-z0-9_][A-Za-z0-9_.@+-]*";
+    private static final String USER_TEXT = SshSpec.USER_NAME;
     private static final Pattern STOP = Pattern.compile("(" + USER_TEXT
             + "@)?([A-Za-z0-9_][A-Za-z0-9_.-]*|\\[[0-9A-Fa-f:.]+]|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)" + "(:[0-9]{1,5})?");
     private static final WordFormat<String> STOPS = WordFormat.where(

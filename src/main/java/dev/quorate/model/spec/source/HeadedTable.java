@@ -155,6 +155,7 @@ final class HeadedTable {
         Optional<String> name = columns.cell(row.cells(), Use.NAME);
         Optional<String> address = columns.cell(row.cells(), Use.ADDRESS);
         Optional<String> port = columns.cell(row.cells(), Use.PORT);
+        Optional<String> user = columns.cell(row.cells(), Use.USER);
         if (name.filter(ValidMembers::isName).isEmpty()) {
             leaveOut(row, invalid(columns.heading(Use.NAME), name, "a valid member name"));
         } else if (address.filter(HostTable::isFullAddress).isEmpty()) {
@@ -162,6 +163,8 @@ final class HeadedTable {
                     row, invalid(columns.heading(Use.ADDRESS), address, "an IP address or a fully qualified DNS name"));
         } else if (port.isPresent() && ValidMembers.port(port.get()).isEmpty()) {
             leaveOut(row, invalid(columns.heading(Use.PORT), port, "a valid port"));
+        } else if (user.isPresent() && !user.get().matches(SshSpec.USER_NAME)) {
+            leaveOut(row, invalid(columns.heading(Use.USER), user, "a valid user name"));
         } else {
             members.add(member(name.orElseThrow(), address.orElseThrow(), row.cells(), columns));
         }

@@ -51,6 +51,19 @@ final class TableColumns {
         take(Use.ZONE, TableHeading.ZONE, TableHeading.SITE);
         take(Use.USER, TableHeading.SSH_USER);
         take(Use.PORT, TableHeading.SSH_PORT);
+        if (!rows.isEmpty()) {
+            takeEmpty(Use.NAME, TableHeading.NAME);
+            takeEmpty(Use.ADDRESS, TableHeading.PRIVATE, TableHeading.ADDRESS, TableHeading.PUBLIC);
+        }
+    }
+
+    /** If no other column can replace an empty one, each row is reported as empty there. */
+    private void takeEmpty(Use use, TableHeading... wanted) {
+        Arrays.stream(wanted)
+                .map(kinds::indexOf)
+                .filter(column -> column >= 0 && !columns.containsValue(column))
+                .findFirst()
+                .ifPresent(column -> columns.putIfAbsent(use, column));
     }
 
     private void takeName() {

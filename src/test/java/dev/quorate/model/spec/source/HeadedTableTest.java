@@ -98,4 +98,20 @@ class HeadedTableTest {
                 .containsExactly(
                         "line 1 has no column for the address for cluster traffic; use the headings name, address, host and zone");
     }
+
+    @Test
+    void anEmptyColumnIsNotCalledMissing() {
+        assertThat(read("name,address/,10.1.0.1/,10.1.0.2").mistakes())
+                .containsExactly("line 2 was skipped: \"name\" is empty", "line 3 was skipped: \"name\" is empty");
+        assertThat(read("name,address/db1,").mistakes()).containsExactly("line 2 was skipped: \"address\" is empty");
+    }
+
+    @Test
+    void refusesAUserThatTheClusterFileWouldRefuse() {
+        Imported found = read("name,address,ssh_user/db1,10.1.0.1,ops/db2,10.1.0.2,ｏｐｓ");
+
+        assertThat(found.members()).extracting(NodeSpec::name).containsExactly("db1");
+        assertThat(found.dropped())
+                .containsExactly("line 3 was skipped: \"ssh_user\" has \"ｏｐｓ\", which is not a valid user name");
+    }
 }
