@@ -159,11 +159,14 @@ public final class ClusterChoice {
 
     /** For the cluster in use. Nothing is removed from hints if it has no file that can be read. */
     public UsableHints hints() {
+        return savedInUse().map(cluster -> UsableHints.of(cluster.spec())).orElse(UsableHints.ALL);
+    }
+
+    /** The cluster in use; empty if it has no file that can be read. */
+    public Optional<KnownCluster> savedInUse() {
         return sessions.current().cluster().filter(files::has).stream()
                 .flatMap(this::readable)
-                .findFirst()
-                .map(cluster -> UsableHints.of(cluster.spec()))
-                .orElse(UsableHints.ALL);
+                .findFirst();
     }
 
     /** Whether the command names a cluster or its file. */

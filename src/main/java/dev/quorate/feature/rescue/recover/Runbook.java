@@ -4,6 +4,8 @@ import dev.quorate.base.files.BundledFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Explains one disaster: how to recognise it, what to do, what it costs.
@@ -15,6 +17,7 @@ record Runbook(String name, String title, List<String> text) {
 
     private static final String FILE = "runbooks.txt";
     private static final String HEADING = "# ";
+    private static final Pattern EXAMPLE_MEMBER = Pattern.compile("\\betcd([1-9])\\b");
 
     /** All runbooks, in the order of the file. */
     static List<Runbook> all() {
@@ -35,6 +38,19 @@ record Runbook(String name, String title, List<String> text) {
 
     private static List<String> withoutEmptyEnd(List<String> lines) {
         return String.join("\n", lines).strip().lines().toList();
+    }
+
+    /** With {@code members} in place of the names in the examples. */
+    Runbook withMembers(List<String> members) {
+        return new Runbook(
+                name,
+                title,
+                text.stream()
+                        .map(line -> EXAMPLE_MEMBER.matcher(line).replaceAll(found -> {
+                            int index = Integer.parseInt(found.group(1)) - 1;
+                            return index < members.size() ? Matcher.quoteReplacement(members.get(index)) : "MEMBER";
+                        }))
+                        .toList());
     }
 
     List<String> commands() {

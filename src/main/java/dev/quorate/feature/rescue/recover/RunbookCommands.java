@@ -42,7 +42,14 @@ record RunbookCommands(ClusterChoice clusters) implements CommandGroup {
             return;
         }
         Runbook runbook = Runbook.named(name.get()).orElseGet(() -> nearest(invocation, name.get()));
-        invocation.print(new RunbookView(runbook));
+        Runbook shown = clusters.savedInUse()
+                .map(cluster -> runbook.withMembers(List.copyOf(cluster.members(List.of()))))
+                .orElse(runbook);
+        invocation.print(new RunbookView(shown));
+        if (!shown.equals(runbook)) {
+            invocation.note(
+                    "The members in these commands are examples. To see which ones have failed, run 'recover'.");
+        }
         clusters.hints().refusals(runbook.commands()).forEach(invocation::note);
     }
 

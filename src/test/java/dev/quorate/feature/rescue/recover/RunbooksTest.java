@@ -38,4 +38,12 @@ class RunbooksTest {
         assertThat(wrong).isEmpty();
         assertThat(commands).isGreaterThan(30);
     }
+
+    @Test
+    void useTheNamesOfTheMembers() {
+        var runbook = new Runbook("a", "b", List.of("    recover --from etcd1 --without etcd2 --host etcd3=10.0.0.1"));
+
+        assertThat(runbook.withMembers(List.of("etcd2", "b")).commands())
+                .containsExactly("recover --from etcd2 --without b --host MEMBER=10.0.0.1");
+    }
 }
