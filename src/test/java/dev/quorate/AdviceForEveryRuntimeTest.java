@@ -83,7 +83,7 @@ class AdviceForEveryRuntimeTest {
             "feature/practice/drill/.*|feature/admin/cluster/upgrade/.*|change/schedule/.*",
             ".*/(ApiServerPause|RotateAuthority|RotationKeys|BackupAgentChange|BackupReinstaller|CheckInPlace|CheckServed|ClusterCommands|ClusterDown|KnownBackups|LostHosts|MigrateCommands|RecoverCertificates|ChangeAbort|ScheduleChange|ScheduleStatus|SchedulesView|ShrinkCluster|TrustOldAuthority|UnfinishedOperations)",
             // They ask the runtime first.
-            "change/runtime/.*|.*/(GuardCluster|ManualStart|Recovery|RemovedMember|TlsRequirements)"));
+            "change/runtime/.*|.*/(GuardCluster|ManualStart|Recovery|RemovedMember|TlsRequirements|WholeJob)"));
 
     /** Declarations of commands, and their help. */
     private static final Pattern DECLARATION = Pattern.compile("CommandSpec|\\bcommand\\(|Flag\\.|Argument\\.");

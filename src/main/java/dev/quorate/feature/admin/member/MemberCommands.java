@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.member;
 
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.Membership;
 import dev.quorate.adapter.etcd.PeerUrls;
@@ -22,10 +23,17 @@ import dev.quorate.session.Sessions;
 import dev.quorate.session.view.HexIds;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The commands {@code member …}. */
 record MemberCommands(
-        Sessions sessions, Connections connections, boolean asEtcdctl, ManualStart start, RemovedMember file)
+        Sessions sessions,
+        Connections connections,
+        boolean asEtcdctl,
+        ManualStart start,
+        RemovedMember file,
+        WholeJob whole)
         implements CommandGroup {
 
     private static final String GROUP = "Membership";
@@ -110,6 +118,7 @@ record MemberCommands(
     private void add(Invocation invocation) throws Exception {
         PeerUrls urls = PeerUrls.parse(invocation.get(PEER_URLS));
         boolean learner = invocation.get(LEARNER);
+        tell(invocation, () -> whole.ofAdding(invocation.get(NEW_NAME)));
         new VoteGuard(connections)
                 .beforeAdding(invocation, invocation.get(NEW_NAME), learner, urls, sessions.atPrompt());
         Compat release = asEtcdctl && learner ? releaseOfServers() : Compat.AUTO;
@@ -136,6 +145,7 @@ record MemberCommands(
 
     private void remove(Invocation invocation) throws InterruptedException {
         long target = new MemberFinder(connections).find(invocation.get(WHICH));
+        tell(invocation, () -> whole.ofRemoving(nameOf(target)));
         Membership staying =
                 new VoteGuard(connections).beforeRemoving(invocation, target).membership();
         MemberList left = connected().change(() -> staying.remove(target));
@@ -148,6 +158,7 @@ record MemberCommands(
     private void update(Invocation invocation) throws InterruptedException {
         PeerUrls urls = PeerUrls.parse(invocation.get(PEER_URLS));
         long target = new MemberFinder(connections).find(invocation.get(WHICH));
+        tell(invocation, () -> whole.ofMoving(nameOf(target)));
         new VoteGuard(connections).beforeUpdating(invocation, target, urls);
         var updated = MembershipChangeView.updated(target, membership().update(target, urls));
         invocation.print(HexIds.ofMembers(updated, invocation.hex()));
@@ -160,6 +171,20 @@ record MemberCommands(
         var promoted = MembershipChangeView.promoted(target, leader.promote(target));
         invocation.print(HexIds.ofMembers(promoted, invocation.hex()));
         promotion.compare(invocation, () -> connected().change(() -> leader.remove(target)));
+    }
+
+    /** Begins the question to a person. Scripts get only what etcdctl prints. */
+    private void tell(Invocation invocation, Supplier<Optional<String>> advice) {
+        if (invocation.interactive() && !asEtcdctl) {
+            advice.get().ifPresent(invocation::note);
+        }
+    }
+
+    private Supplier<Optional<String>> nameOf(long id) {
+        return () -> membership().list(false).members().stream()
+                .filter(member -> member.id() == id)
+                .map(Member::name)
+                .findFirst();
     }
 
     private Membership membership() {
