@@ -152,6 +152,11 @@ public interface ClusterOperation {
                 .formatted(cluster.document().file(), cluster.name());
     }
 
+    /** Which of the operations of its command it is, if there are several. */
+    default Plan.Part part() {
+        return Plan.Part.WHOLE;
+    }
+
     /** What the operator is told if there is nothing to do. An operation that does not apply to the cluster refuses instead. */
     default String settled() {
         return Plan.UP_TO_DATE;

@@ -248,7 +248,7 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
         List<StepOutcome> found = new ArrayList<>(outcomes);
         found.addAll(report.outcomes());
         Plan plan = report.plan();
-        return new PlanReport(new Plan(plan.name(), plan.goOn(), planned, plan.settled()), found);
+        return new PlanReport(new Plan(plan.name(), plan.goOn(), planned, plan.settled(), plan.part()), found);
     }
 
     /**

@@ -140,6 +140,8 @@ public record OperationPreview(ClusterServices access) {
         } catch (InterruptedException e) {
             throw new Interruption(e);
         }
-        return Plan.ofCommand(operation.name(), operation.plan(context)).settledAs(operation.settled());
+        return Plan.ofCommand(operation.name(), operation.plan(context))
+                .settledAs(operation.settled())
+                .as(operation.part());
     }
 }

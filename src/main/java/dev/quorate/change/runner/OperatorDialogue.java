@@ -44,6 +44,9 @@ final class OperatorDialogue implements AutoCloseable {
         if (!hasHeading()) {
             MemberRuntime.of(cluster.spec()).site().location(cluster.spec()).ifPresent(invocation::note);
         }
+        if (operation.asks() && !operation.isAgreed() && !invocation.inner()) {
+            cluster.draft().noteOnSource().ifPresent(invocation::note);
+        }
     }
 
     void showEdits() {
@@ -131,7 +134,7 @@ final class OperatorDialogue implements AutoCloseable {
     private PlanConfirmation confirmation(ClientBriefing clients) {
         var display = new PlanDisplay(
                 invocation,
-                PlanHeading.of(operation.name(), cluster),
+                PlanHeading.of(operation.name(), cluster).forPart(operation.part()),
                 found -> operation.summary(cluster, found),
                 clients::take);
         return PlanConfirmation.of(display, cluster, operation);

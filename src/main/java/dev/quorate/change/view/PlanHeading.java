@@ -8,6 +8,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.Report;
+import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.StepDescription;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
@@ -23,7 +24,15 @@ import java.util.Optional;
  * @param name of the cluster
  * @param target its name, the version of etcd, and where the members are
  */
-public record PlanHeading(String command, String name, String target, Optional<KnownCluster> known) {
+public record PlanHeading(String command, String name, String target, Optional<KnownCluster> known, Plan.Part part) {
+
+    public PlanHeading(String command, String name, String target, Optional<KnownCluster> known) {
+        this(command, name, target, known, Plan.Part.WHOLE);
+    }
+
+    public PlanHeading forPart(Plan.Part place) {
+        return new PlanHeading(command, name, target, known, place);
+    }
 
     public static PlanHeading of(String command, KnownCluster cluster) {
         ClusterSpec spec = cluster.spec();
@@ -64,7 +73,8 @@ public record PlanHeading(String command, String name, String target, Optional<K
     /** @param goal empty if the command says it */
     public Report report(String goal, Invocation invocation) {
         return Report.of((invocation.inner() ? "Repair: " : "Plan: ")
-                        + (goal.isEmpty() ? command : "%s (%s)".formatted(goal, command)))
+                        + (goal.isEmpty() ? command : "%s (%s)".formatted(goal, command))
+                        + (part.equals(Plan.Part.WHOLE) ? "" : ", " + part.text()))
                 .row("Cluster", target)
                 .row("File", known.map(cluster -> file(cluster, invocation)).orElse(""));
     }

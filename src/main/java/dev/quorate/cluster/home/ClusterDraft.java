@@ -1,5 +1,6 @@
 package dev.quorate.cluster.home;
 
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
@@ -195,6 +196,50 @@ public record ClusterDraft(KnownCluster cluster) {
                     .formatted(file()));
         }
         return notes;
+    }
+
+    private boolean isStored() {
+        return file().toAbsolutePath()
+                .normalize()
+                .equals(cluster.clusterDirectory().file().toAbsolutePath().normalize());
+    }
+
+    void rememberSource() {
+        if (!isStored()) {
+            cluster.clusterDirectory()
+                    .state(StateFile.SOURCE)
+                    .write(file().toAbsolutePath().normalize() + "\n");
+        }
+    }
+
+    /** What the operator is told if the stored copy is used, and the file from which it was made has other settings. */
+    public Optional<String> noteOnSource() {
+        if (!isStored()) {
+            return Optional.empty();
+        }
+        return cluster.clusterDirectory().state(StateFile.SOURCE).lines().stream()
+                .filter(line -> line.startsWith("/") && line.indexOf(0) < 0)
+                .findFirst()
+                .map(Path::of)
+                .flatMap(source -> textOf(source).flatMap(text -> difference(ClusterDocument.parse(source, text))))
+                .map(Visible::line);
+    }
+
+    private Optional<String> difference(ClusterDocument source) {
+        String path = ShellCommand.quote(source.file().toString());
+        if (!source.faults().isEmpty()) {
+            return Optional.of(
+                    "using the stored copy, not %s, which has errors; to see them, run: cluster lint --file %s"
+                            .formatted(source.file(), path));
+        }
+        if (!source.spec().name().equals(cluster.name())) {
+            return Optional.empty();
+        }
+        return onDisk().map(stored -> new FileEdits(stored.text(), source.text()).all())
+                .filter(settings -> !settings.isEmpty())
+                .map(settings ->
+                        "%s differs from the stored copy, which this plan uses, in %s. To see what it would change, run: cluster plan --file %s"
+                                .formatted(source.file(), listed(settings), path));
     }
 
     public static String listed(List<SettingPath> settings) {

@@ -429,6 +429,7 @@ public record KnownCluster(
         } else {
             new AppliedJournal(clusterDirectory).retarget(document, this::writeFiles);
         }
+        draft().rememberSource();
     }
 
     private void writeFiles() {

@@ -80,6 +80,8 @@ public enum StateFile {
     SEEN_REVISION("seen-*", Deletion.NEVER, Trait.REMINDER),
     /** A checksum of the last write that was seen: {@code LastWrite}. */
     LAST_WRITE("last-write", Deletion.NEVER, Trait.REMINDER),
+    /** The path of the last cluster file that was applied with {@code --file}: {@code ClusterDraft}. */
+    SOURCE("source", Deletion.WITH_CLUSTER, Trait.REMINDER),
     /** The last snapshot that was saved outside the cluster's directory: {@code SavedElsewhere}. */
     SAVED_ELSEWHERE("saved-elsewhere", Deletion.NEVER, Trait.REMINDER);
 

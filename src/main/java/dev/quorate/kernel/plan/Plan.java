@@ -11,7 +11,24 @@ import java.util.List;
  * @param stages in order; those without steps are left out
  * @param settled what the operator is told if there is nothing to do
  */
-public record Plan(String name, String goOn, List<Stage> stages, String settled) {
+public record Plan(String name, String goOn, List<Stage> stages, String settled, Part part) {
+
+    /** The place of a plan among those that one command runs in turn, from 1. */
+    public record Part(int number, int count) {
+        public static final Part WHOLE = new Part(1, 1);
+
+        public String text() {
+            return "step %d of %d".formatted(number, count);
+        }
+
+        /** Only the last is called done. */
+        String finished() {
+            if (equals(WHOLE)) {
+                return "done";
+            }
+            return text() + (number < count ? " finished" : " done");
+        }
+    }
 
     public static final String UP_TO_DATE = "already up to date";
 
@@ -20,11 +37,15 @@ public record Plan(String name, String goOn, List<Stage> stages, String settled)
     }
 
     public Plan(String name, String goOn, List<Stage> stages) {
-        this(name, goOn, stages, UP_TO_DATE);
+        this(name, goOn, stages, UP_TO_DATE, Part.WHOLE);
     }
 
     public Plan settledAs(String statement) {
-        return new Plan(name, goOn, stages, statement);
+        return new Plan(name, goOn, stages, statement, part);
+    }
+
+    public Plan as(Part place) {
+        return new Plan(name, goOn, stages, settled, place);
     }
 
     /** The hint after an interruption, an error that can pass, or the steps that fix an error. */

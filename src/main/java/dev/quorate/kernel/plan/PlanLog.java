@@ -35,7 +35,7 @@ public record PlanLog(Consumer<String> lines, PlanDetail detail) implements Plan
     public void planFinished(PlanReport report, Duration took) {
         String name = report.plan().name();
         if (report.changes() > 0) {
-            lines.accept("%s: done in %s".formatted(name, DurationText.seconds(took)));
+            lines.accept("%s: %s in %s".formatted(name, report.plan().part().finished(), DurationText.seconds(took)));
         } else if (report.differs()) {
             lines.accept(name + ": nothing was changed, but check the warnings above");
         } else {

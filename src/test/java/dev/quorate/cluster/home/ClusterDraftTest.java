@@ -425,4 +425,26 @@ class ClusterDraftTest {
         assertThatThrownBy(() -> MemberAccess.require(new ClusterUp(PlanOptions.NONE), cluster))
                 .hasMessageContaining(name + " " + error);
     }
+
+    @Test
+    void aPlanSaysThatTheFileFromWhichTheClusterWasBuiltDiffers() throws IOException {
+        Path mine = Files.writeString(home.resolve("mine.yaml"), APPLIED);
+        KnownCluster.of(ClusterFile.read(mine), directory).keep();
+        Files.writeString(mine, "# a comment\n" + APPLIED);
+        assertThat(running().draft().noteOnSource()).isEmpty();
+
+        Files.writeString(mine, APPLIED + LIMIT);
+        assertThat(running().draft().noteOnSource().orElseThrow())
+                .contains(mine + " differs", "max-request-bytes", "--file " + mine);
+        assertThat(KnownCluster.of(ClusterFile.read(mine), directory).draft().noteOnSource())
+                .isEmpty();
+
+        Files.writeString(mine, APPLIED + "typo: [\n");
+        assertThat(running().draft().noteOnSource().orElseThrow()).contains("has errors");
+
+        Files.writeString(mine, APPLIED.replace("prod", "staging"));
+        assertThat(running().draft().noteOnSource()).isEmpty();
+        Files.delete(mine);
+        assertThat(running().draft().noteOnSource()).isEmpty();
+    }
 }

@@ -97,4 +97,22 @@ class PlanProgressTest {
     private static Stage stage(String title, Step... steps) {
         return new Stage(title, Stage.Order.ONE_BY_ONE, List.of(steps));
     }
+
+    @Test
+    void callsOnlyTheLastOfSeveralPlansDone() {
+        List<String> lines = new ArrayList<>();
+
+        for (int number = 2; number <= 3; number++) {
+            Step step = new RecordedStep("etcd1", new ArrayList<>(), StepState.needed("missing"), StepState.done());
+            Plan plan = Plan.ofCommand("pki rotate-ca", List.of(Stage.of(step))).as(new Plan.Part(number, 3));
+            try (PlanProgress progress = new PlanProgress(lines::add, PlanDetail.NORMAL, CLOCK)) {
+                new PlanRunner(CLOCK, 1).run(plan, progress);
+            }
+        }
+
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("pki rotate-ca"))
+                .extracting(line -> line.split(" in ")[0])
+                .containsExactly("pki rotate-ca: step 2 of 3 finished", "pki rotate-ca: step 3 of 3 done");
+    }
 }

@@ -156,6 +156,7 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
         }
         invocation.print(
                 PlanView.of(report, cluster.spec(), invocation.get(FULL) ? PlanDetail.FULL : PlanDetail.NORMAL));
+        cluster.draft().noteOnSource().ifPresent(invocation::note);
         invocation.note("No host was contacted. This plan assumes empty hosts, and has no hash for --approve.");
     }
 

@@ -17,6 +17,7 @@ import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -81,7 +82,12 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
 
     @Override
     public String settled() {
-        return "step %d of 3 is already done".formatted(phase.number());
+        return part().text() + " is already done";
+    }
+
+    @Override
+    public Plan.Part part() {
+        return new Plan.Part(phase.number(), Phase.values().length);
     }
 
     /** Once the operator has agreed to lose a key's passphrase, a later run does not ask again. */

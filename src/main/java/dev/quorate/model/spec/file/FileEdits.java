@@ -47,7 +47,7 @@ public record FileEdits(String before, String after) {
         return new PortableFile(before).shared().differenceLines(paths, new PortableFile(after).shared());
     }
 
-    private List<SettingPath> all() {
+    public List<SettingPath> all() {
         return FileSettings.of(before).differences(FileSettings.of(after));
     }
 
