@@ -127,6 +127,20 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
         return beside(PARKED);
     }
 
+    /** The marks of everything that has been moved aside from this directory. */
+    public List<String> parkedMarks() throws InterruptedException {
+        Path unmarked = marked("").parked();
+        String start = unmarked.getFileName().toString();
+        return node.files().list(unmarked.resolveSibling("")).stream()
+                .filter(name -> name.startsWith(start))
+                .map(name -> name.substring(start.length()))
+                .toList();
+    }
+
+    public MemberStorage marked(String other) {
+        return new MemberStorage(node, path, kind, other);
+    }
+
     /** Where the new data is until it takes the place of the old. */
     public Path staged() {
         return beside(RESTORED);

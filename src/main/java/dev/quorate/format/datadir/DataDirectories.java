@@ -232,6 +232,21 @@ public final class DataDirectories {
         });
     }
 
+    /**
+     * Reads the whole database and the log of a directory that no member uses.
+     *
+     * @throws OperatorException also if one of them is damaged
+     */
+    public HeldKeys keys(Path dataDirectory, Path logDirectory, long applied) throws InterruptedException {
+        return reading(dataDirectory, () -> {
+            try {
+                return HeldKeys.read(files, snap(dataDirectory).resolve("db"), logDirectory, applied);
+            } catch (DamagedException e) {
+                throw new IOException("its database " + e.what(), e);
+            }
+        });
+    }
+
     /** The version that the log last gives its cluster; empty if that entry is gone. */
     public Optional<EtcdVersion> clusterVersion(Path logDirectory) throws InterruptedException {
         List<EtcdVersion> versions = new ArrayList<>();

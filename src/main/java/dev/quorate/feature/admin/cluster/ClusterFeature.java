@@ -60,6 +60,7 @@ public record ClusterFeature(
                     case UPGRADE, DOWNGRADE -> versionChanges;
                     case ROTATE_CA -> rotations;
                 }),
+                new OldDataCommands(choice, shared::operations),
                 new ResizeCommands(changes),
                 new MigrateCommands(changes));
     }

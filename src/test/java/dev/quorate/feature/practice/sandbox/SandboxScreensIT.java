@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
 import dev.quorate.testing.SandboxTurn;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -44,5 +47,33 @@ class SandboxScreensIT {
 
     private Program program() {
         return new Program(home).findingEtcd();
+    }
+
+    @Test
+    void oldDataIsDeletedOnlyIfTheClusterHasIt() throws IOException {
+        Path snapshot = home.resolve("early.db");
+        program().commandSucceeds("sandbox up --members 1");
+        program().scriptSucceeds("put a 1\nsnapshot save " + snapshot + "\nput b 2\nsandbox down");
+        Path data = home.resolve("clusters/sandbox/members/etcd1/var/lib/etcd");
+        Path copy = data.resolveSibling("etcd.parked-20200101T000000Z");
+        try (Stream<Path> files = Files.walk(data)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(data.relativize(file)));
+            }
+        }
+
+        assertThat(program().commandFails("cluster old-data --delete --yes").text())
+                .contains("the cluster cannot be read");
+        program().commandSucceeds("sandbox up");
+        program().scriptSucceeds("put a 3");
+        assertThat(program().commandSucceeds("cluster old-data -w json").output())
+                .contains("2020-01-01T00:00:00Z");
+        program().commandSucceeds("cluster old-data --delete --yes");
+        assertThat(copy).doesNotExist();
+
+        program().commandSucceeds("recover restore " + snapshot + " --yes");
+        assertThat(program().commandFails("cluster old-data --delete --yes").text())
+                .contains("the cluster lacks 2 of its 2 keys");
+        assertThat(data.getParent()).isDirectoryContaining("glob:**/etcd.parked-*");
     }
 }
