@@ -112,10 +112,16 @@ class ManualTest {
                             .toList());
             assertThat(page.spans().filter(span -> span.matches("[A-Z][a-z]\\w+")))
                     .isNotEmpty()
-                    .filteredOn(name -> !files.contains(name + ".java"))
+                    .filteredOn(name -> !files.contains(name + ".java") && !isOfSpringShell(name))
                     .as("classes that do not exist")
                     .isEmpty();
         }
+    }
+
+    private static boolean isOfSpringShell(String name) {
+        return Stream.of("", "command/", "command/completion/", "command/exit/")
+                .map(directory -> "/org/springframework/shell/core/" + directory + name + ".class")
+                .anyMatch(file -> ManualTest.class.getResource(file) != null);
     }
 
     @Test
