@@ -50,10 +50,10 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=' '*=')
         ;;
     set)
-        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager tunnel full yes dry-run' '2=')
+        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager timing tunnel full yes dry-run' '2=')
         ;;
     unset)
-        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager tunnel full yes dry-run')
+        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager timing tunnel full yes dry-run')
         ;;
     get)
         flags=(--prefix --from-key --search --keys-only --count-only --print-value-only --limit --rev --sort-by --order --consistency --fail-missing --min-create-rev --max-create-rev --min-mod-rev --max-mod-rev --stream)
@@ -210,8 +210,8 @@ _quorate_at() { # what may stand at a place among the command words
     'user list')
         ;;
     'user passwd')
-        flags=(--interactive)
-        kinds=('1=live')
+        flags=(--interactive --new-user-password)
+        kinds=('--new-user-password=' '1=live')
         ;;
     'user grant-role')
         kinds=('1=live' '2=live')
@@ -249,7 +249,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=live' '2=:read write' '3=live' '4=live')
         ;;
     cluster)
-        words=(init list show lint import export adopt plan up drift restart guard down pause resume abort grow shrink migrate upgrade downgrade)
+        words=(init list show lint import export adopt plan up drift restart guard down pause resume abort old-data grow shrink migrate upgrade downgrade)
         ;;
     'cluster init')
         flags=(--member --like --etcd-version --ssh-user --identity --file --force --print)
@@ -262,7 +262,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--member=' '1=live')
         ;;
     'cluster lint')
-        flags=(--file --no-resolve)
+        flags=(--file --no-resolve --fail-on-warning)
         kinds=('--file=file' '1=live')
         ;;
     'cluster import')
@@ -313,6 +313,10 @@ _quorate_at() { # what may stand at a place among the command words
         flags=(--file --sudo-password-file --sudo-password-env)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
+    'cluster old-data')
+        flags=(--file --sudo-password-file --sudo-password-env --delete --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
+        ;;
     'cluster grow')
         flags=(--file --sudo-password-file --sudo-password-env --approve --park --passphrase-file --passphrase-env)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--passphrase-file=file' '--passphrase-env=' '*=')
@@ -341,11 +345,11 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--up-to=')
         ;;
     status)
-        flags=(--live)
+        flags=(--all --fail-on-warning --live)
         kinds=('1=live')
         ;;
     doctor)
-        flags=(--period --no-hosts --measure-disk --mute --sudo-password-file --sudo-password-env)
+        flags=(--period --no-hosts --measure-disk --mute --fail-on-warning --sudo-password-file --sudo-password-env)
         kinds=('--period=' '--mute=:degraded damaged-member partly-hidden member-tls-failed serves-on-full-disk writes-hang writes-slow no-space disk-full corrupt locked-out certificates-expired certificates-rejected network-split mixed-versions slow-disk overloaded misconfigured cannot-start moved leaderless stopped rolled-back no-quorum login-needs-quorum quorum-lost all-damaged data-lost older-data replaced-data disk-missing split recovering not-created never-formed not-adopted removed new-cluster unreadable not-permitted unanswered tls-failed unknown almost-full clock-wrong force-new-cluster-flag votes-differ joining at-risk peer-unreachable client-port-closed unverified load client-paths quorum-margin cluster-id member-list unstarted-member wildcard-client-url learner even-voters not-ready raft-lag unfinished-operation settings quota database-growth fragmentation history no-backup backup-age continuous-backup v2-keys snapshot-schedule unused-leases certificate-expiry refused-clients patroni-paused patroni-version client-no-tls peer-no-tls client-as-peer known-bug downgrade metrics-unreadable slow-fsync slow-commit slow-peer slow-requests failed-proposals failed-requests peer-send-failures leader-changes auth-revision open-files host-unreachable disk-space host-clock stray-files temporary-storage container-volume no-corruption-check no-revocation-list empty-start repair drift measured-disk' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     top)
@@ -464,7 +468,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'snapshot schedule')
         words=(status remove)
-        flags=(--file --sudo-password-file --sudo-password-env --every --keep --within --directory --upload --keep-uploaded --rclone-config --login-file --compress --continuous --package --member --approve)
+        flags=(--file --sudo-password-file --sudo-password-env --every --keep --within --directory --upload --keep-uploaded --rclone-config --login-file --copy-login --compress --continuous --package --member --approve)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--every=' '--keep=' '--within=' '--directory=' '--upload=' '--keep-uploaded=' '--rclone-config=file' '--login-file=file' '--package=file' '--member=live' '--approve=' '1=live')
         ;;
     'snapshot schedule status')
@@ -524,8 +528,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--depth=' '--lines=' '1=live')
         ;;
     defrag)
-        flags=(--cluster --rolling --when --allow-outage --force --approve)
-        kinds=('--when=' '--approve=')
+        flags=(--cluster --rolling --when --allow-outage --force --data-dir --approve)
+        kinds=('--when=' '--data-dir=directory' '--approve=')
         ;;
     space)
         words=(recover)
@@ -583,7 +587,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory')
         ;;
     'pki expiring')
-        flags=(--directory --within --served)
+        flags=(--directory --within --served --fail-on-warning)
         kinds=('--directory=directory' '--within=')
         ;;
     'pki show')
@@ -591,11 +595,11 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory' '1=live')
         ;;
     'pki verify')
-        flags=(--directory --profile --passphrase-file --passphrase-env)
+        flags=(--directory --profile --passphrase-file --passphrase-env --fail-on-warning)
         kinds=('--directory=directory' '--profile=:server peer client combined' '--passphrase-file=file' '--passphrase-env=' '1=file' '2=file' '3=file')
         ;;
     'pki lint')
-        flags=(--directory --file --member --config --etcd-version --offline)
+        flags=(--directory --file --fail-on-warning --member --config --etcd-version --offline)
         kinds=('--directory=directory' '--file=file' '--member=' '--config=file' '--etcd-version=')
         ;;
     'pki rotate-ca')

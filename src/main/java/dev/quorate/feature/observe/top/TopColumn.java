@@ -141,7 +141,7 @@ enum TopColumn {
         return switch (shown.emphasis()) {
             case WARNING -> "!";
             case BAD -> "!!";
-            case NONE, GOOD, HEADING, FAINT, MARKED -> "";
+            case NONE, GOOD, REMOVED, HEADING, FAINT, MARKED -> "";
         };
     }
 
