@@ -7,7 +7,7 @@ package dev.quorate.base.environment;
 public final class HeapLimit {
 
     private final long maxGarbage;
-    private long live = used();
+    private long live;
 
     /** For a command that reads or writes any number of keys. */
     public HeapLimit() {

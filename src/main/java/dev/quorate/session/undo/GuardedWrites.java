@@ -38,6 +38,9 @@ final class GuardedWrites {
     /** etcd allows requests of 1.5 MiB by default. A larger value is written in a transaction of its own. */
     private static final int MAX_BYTES = 1 << 20;
 
+    /** The old values are not sent, but they stay in memory until their transaction is written. */
+    private static final int MAX_OLD_BYTES = 16 << 20;
+
     private static final int MAX_KEY_SHOWN_LENGTH = 80;
 
     private final Keys keys;
@@ -45,6 +48,7 @@ final class GuardedWrites {
     private final List<KeyChange> batch = new ArrayList<>();
     private final List<Bytes> refused = new ArrayList<>();
     private int bytes;
+    private long oldBytes;
     private long written;
     private long revision;
 
@@ -56,11 +60,12 @@ final class GuardedWrites {
     void add(KeyChange change) {
         int size = change.size();
         boolean alone = change.isOfKubernetes();
-        if (alone || batch.size() == MAX_KEYS || bytes + size > MAX_BYTES) {
+        if (alone || batch.size() == MAX_KEYS || bytes + size > MAX_BYTES || oldBytes > MAX_OLD_BYTES) {
             flush();
         }
         batch.add(change);
         bytes += size;
+        oldBytes += change.before().map(old -> old.value().length()).orElse(0);
         if (alone) {
             flush();
         }
@@ -93,6 +98,7 @@ final class GuardedWrites {
         List<KeyChange> left = List.copyOf(batch);
         batch.clear();
         bytes = 0;
+        oldBytes = 0;
         while (!left.isEmpty()) {
             TxnResponse answer = keys.transact(new TxnRequest(
                     left.stream().map(GuardedWrites::unchanged).toList(),

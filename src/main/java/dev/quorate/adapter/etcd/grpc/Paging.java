@@ -75,6 +75,7 @@ record Paging(
         private final PageSource rest;
         private final HeapLimit heap = new HeapLimit();
         private Iterator<KeyValue> page;
+        private long bytes;
 
         Walk(List<io.etcd.jetcd.api.KeyValue> first, PageSource rest) {
             this.page = converted(first);
@@ -84,8 +85,14 @@ record Paging(
         @Override
         public boolean hasNext() {
             if (!page.hasNext()) {
-                page = converted(rest.next());
-                heap.enforce();
+                List<io.etcd.jetcd.api.KeyValue> next = rest.next();
+                page = converted(next);
+                bytes += next.stream()
+                        .mapToLong(io.etcd.jetcd.api.KeyValue::getSerializedSize)
+                        .sum();
+                if (bytes > LARGE_BYTES) {
+                    heap.enforce();
+                }
             }
             return page.hasNext();
         }

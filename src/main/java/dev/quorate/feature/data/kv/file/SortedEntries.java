@@ -105,7 +105,9 @@ final class SortedEntries implements Iterable<KeyEntry>, AutoCloseable {
             public KeyEntry next() {
                 Head first = heads.remove();
                 advance(first.rest(), heads);
-                heap.enforce();
+                if (!runs.isEmpty()) {
+                    heap.enforce();
+                }
                 return first.entry();
             }
         };
