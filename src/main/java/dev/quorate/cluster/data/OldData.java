@@ -1,15 +1,15 @@
 package dev.quorate.cluster.data;
 
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.base.time.PointInTime;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 public record OldData(Node node, Path directory, Path log, List<Path> parts) {
 
     private static final ShellScript DESCRIBE = ShellScript.file("old-data", "inspect old data");
+    private static final DateTimeFormatter IN_NAME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
     private static final Pattern TIME = Pattern.compile("\\d{8}T\\d{6}Z");
 
     /** Everything next to the directories that {@code node} has now. */
@@ -90,7 +91,7 @@ public record OldData(Node node, Path directory, Path log, List<Path> parts) {
             return TIME.matcher(directory.getFileName().toString())
                     .results()
                     .findFirst()
-                    .map(time -> PointInTime.parse(time.group()).instant(Instant.MAX, ZoneOffset.UTC));
+                    .map(time -> IN_NAME.parse(time.group(), Instant::from));
         } catch (DateTimeException _) {
             return Optional.empty();
         }
