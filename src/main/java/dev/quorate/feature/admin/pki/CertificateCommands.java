@@ -146,22 +146,30 @@ record CertificateCommands(
         Duration time = invocation.get(PkiFlags.WITHIN);
         Instant limit = stores.clock().instant().plus(time);
         if (invocation.get(SERVED)) {
-            ServedCertificates.Result served = served(invocation);
-            printEnding(invocation, served.view(), time);
-            checkEnding(invocation, served.view(), time);
-            served.remarks().forEach(remark -> FailOnWarning.check(invocation, remark));
+            expiringOnPorts(invocation, time);
         } else if (!isOfOwner(invocation)) {
-            StoredCertificates stored = stored(invocation);
-            stored.remark().ifPresent(invocation::note);
-            CertificateListView all = stored.all();
-            printEnding(invocation, all, time);
-            notePending(invocation);
-            checkEnding(invocation, all, time);
+            expiringInStore(invocation, time);
         } else if (printOfOwner(invocation, each -> !each.validity().notAfter().isAfter(limit))) {
             warnOfEnding(invocation, time);
         } else {
             noteNone(invocation, time);
         }
+    }
+
+    private void expiringOnPorts(Invocation invocation, Duration time) throws InterruptedException {
+        ServedCertificates.Result served = served(invocation);
+        printEnding(invocation, served.view(), time);
+        checkEnding(invocation, served.view(), time);
+        served.remarks().forEach(remark -> FailOnWarning.check(invocation, remark));
+    }
+
+    private void expiringInStore(Invocation invocation, Duration time) throws InterruptedException {
+        StoredCertificates stored = stored(invocation);
+        stored.remark().ifPresent(invocation::note);
+        CertificateListView all = stored.all();
+        printEnding(invocation, all, time);
+        notePending(invocation);
+        checkEnding(invocation, all, time);
     }
 
     private static void noteNone(Invocation invocation, Duration time) {

@@ -83,12 +83,14 @@ record DefragCommands(
         requireOneTarget(invocation);
         if (invocation.get(DATA_DIRECTORY).isPresent()) {
             offline.get().run(invocation, Path.of(invocation.get(DATA_DIRECTORY).get()));
-            return;
-        }
-        if (invocation.get(ROLLING) || invocation.get(WHEN).isPresent()) {
+        } else if (invocation.get(ROLLING) || invocation.get(WHEN).isPresent()) {
             rolling(invocation);
-            return;
+        } else {
+            direct(invocation);
         }
+    }
+
+    private void direct(Invocation invocation) throws Exception {
         PlanHash.requireNone(invocation, ROLLING);
         if (invocation.dryRun()) {
             defrag.preview(invocation.get(CLUSTER)).forEach(invocation::note);

@@ -57,7 +57,7 @@ record OfflineDefrag(Host here, EtcdBinaries binaries) {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "cannot defragment " + directory + ": a running etcd or another program is using it",
-                    "stop that member first, or run defrag without --data-dir to defragment it while it runs");
+                    "stop that member first, or run 'defrag' to defragment it while it runs");
         }
     }
 

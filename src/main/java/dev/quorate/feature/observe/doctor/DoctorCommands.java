@@ -77,17 +77,21 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
         Depth.Level level = invocation.get(NO_HOSTS) ? Depth.Level.MEMBERS : Depth.Level.EVERYTHING;
         Assessment diagnosed = assessments.diagnose(invocation, Depth.of(level, invocation.get(PERIOD), timeouts()));
         if (invocation.format() == OutputFormat.PROMETHEUS) {
-            DoctorView view = view(invocation, diagnosed);
-            invocation.print(view);
-            if (invocation.get(FailOnWarning.FLAG)) {
-                requireAnswer(diagnosed);
-                conclude(invocation, view, diagnosed);
-            }
+            printMetrics(invocation, diagnosed);
             return;
         }
         noteUnfinished(invocation, diagnosed);
         requireAnswer(diagnosed);
         show(invocation, view(invocation, diagnosed), diagnosed);
+    }
+
+    private void printMetrics(Invocation invocation, Assessment diagnosed) throws InterruptedException {
+        DoctorView view = view(invocation, diagnosed);
+        invocation.print(view);
+        if (invocation.get(FailOnWarning.FLAG)) {
+            requireAnswer(diagnosed);
+            conclude(invocation, view, diagnosed);
+        }
     }
 
     /** The findings have the other operations, if there are findings at all. */

@@ -39,8 +39,12 @@ record StatusCommands(ClusterStatus status, SavedClusters saved) implements Comm
     private void show(Invocation invocation) throws InterruptedException {
         if (invocation.get(ALL)) {
             showAll(invocation);
-            return;
+        } else {
+            showOne(invocation);
         }
+    }
+
+    private void showOne(Invocation invocation) throws InterruptedException {
         Instant asked = status.shared().clock().instant();
         StatusReport report = status.probe();
         if (invocation.showsReport() && status.isOfNoCluster(report)) {

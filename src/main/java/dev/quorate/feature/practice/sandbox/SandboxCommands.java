@@ -131,10 +131,11 @@ public record SandboxCommands(
     }
 
     private void run(Invocation invocation, KnownCluster cluster, ClusterOperation operation) throws Exception {
-        if (!invocation.dryRun()) {
+        boolean saved = !invocation.dryRun();
+        if (saved) {
             sandbox.get().keep(cluster).ifPresent(invocation::note);
         }
-        operations.get().run(invocation, cluster, operation);
+        operations.get().run(invocation, saved && cluster.isNew() ? cluster.reread() : cluster, operation);
     }
 
     private void status(Invocation invocation) throws InterruptedException {

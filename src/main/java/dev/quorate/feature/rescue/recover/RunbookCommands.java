@@ -41,7 +41,10 @@ record RunbookCommands(ClusterChoice clusters) implements CommandGroup {
             invocation.print(new RunbookListView(Runbook.all()));
             return;
         }
-        Runbook runbook = Runbook.named(name.get()).orElseGet(() -> nearest(invocation, name.get()));
+        print(invocation, Runbook.named(name.get()).orElseGet(() -> nearest(invocation, name.get())));
+    }
+
+    private void print(Invocation invocation, Runbook runbook) {
         Runbook shown = clusters.savedInUse()
                 .map(cluster -> runbook.withMembers(List.copyOf(cluster.members(List.of()))))
                 .orElse(runbook);

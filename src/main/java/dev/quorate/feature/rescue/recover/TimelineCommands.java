@@ -53,11 +53,8 @@ public record TimelineCommands(
     private void timeline(Invocation invocation) throws InterruptedException {
         String cluster = invocation.get(ONE_CLUSTER).orElseGet(this::clusterInUse);
         Instant since = clock.instant().minus(invocation.get(PERIOD));
-        AuditQuery query = new AuditQuery(
-                Optional.of(cluster),
-                since,
-                AuditFlags.detail(invocation, AuditQuery.Detail.STEPS),
-                MAX_TIMELINE_LENGTH);
+        AuditQuery.Detail detail = AuditFlags.detail(invocation, AuditQuery.Detail.STEPS);
+        AuditQuery query = new AuditQuery(Optional.of(cluster), since, detail, MAX_TIMELINE_LENGTH);
         List<AuditEntry> entries = entries(invocation, query, cluster, since);
         if (entries.isEmpty()) {
             throw OperatorException.of(

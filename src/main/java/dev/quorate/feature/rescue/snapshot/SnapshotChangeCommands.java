@@ -119,12 +119,7 @@ public record SnapshotChangeCommands(
 
     private static void print(Invocation invocation, SnapshotKeys before, Predicate<Bytes> compared, RangePages after) {
         try (KeyChanges changes = new KeyChanges(before.pages(), after)) {
-            invocation.note("- is %s (revision %d), + is %s (revision %d)"
-                    .formatted(
-                            Quoting.of(invocation.get(SnapshotCommands.FILE)),
-                            before.pages().header().revision(),
-                            invocation.get(OTHER).map(Quoting::of).orElse("the cluster now"),
-                            after.header().revision()));
+            nameSides(invocation, before, after);
             Iterable<KeyChange> shown = () -> StreamSupport.stream(changes.spliterator(), false)
                     .filter(change -> compared.test(change.key()))
                     .iterator();
@@ -133,6 +128,15 @@ public record SnapshotChangeCommands(
                             ? new ChangedKeysView(shown, invocation.hex())
                             : new KeyChangesView(shown, invocation.hex()));
         }
+    }
+
+    private static void nameSides(Invocation invocation, SnapshotKeys before, RangePages after) {
+        invocation.note("- is %s (revision %d), + is %s (revision %d)"
+                .formatted(
+                        Quoting.of(invocation.get(SnapshotCommands.FILE)),
+                        before.pages().header().revision(),
+                        invocation.get(OTHER).map(Quoting::of).orElse("the cluster now"),
+                        after.header().revision()));
     }
 
     private void putBack(Invocation invocation) throws InterruptedException {

@@ -27,7 +27,7 @@ class SandboxScreensIT {
 
     @Test
     void sayWhatIsTrueOfTheSandbox() {
-        program().commandSucceeds("sandbox up --members 1");
+        assertThat(program().commandSucceeds("sandbox up --members 1").text()).doesNotContain("was changed");
 
         assertThat(program().commandFails("kube restart --dry-run").text())
                 .contains("no host of sandbox has an API server")
