@@ -41,8 +41,8 @@ record OldDataSurvey(List<OldDataView.Row> rows, List<String> unread) {
             var context =
                     new OperationContext(cluster, members, members, hosts, tools, access.saved(), tools.timestamp());
             KnownMembership known = OldDataCleanup.membership(context);
-            List<OldDataSurvey> found =
-                    ParallelWork.onHosts(members, member -> of(member.node(), context.etcd(), known));
+            RunningCluster running = context.etcd(); // only this thread knows the login of the command
+            List<OldDataSurvey> found = ParallelWork.onHosts(members, member -> of(member.node(), running, known));
             return new OldDataSurvey(
                     found.stream().flatMap(host -> host.rows().stream()).toList(),
                     found.stream().flatMap(host -> host.unread().stream()).toList());

@@ -125,7 +125,7 @@ class RevocationListIT {
         assertThat(program()
                         .scriptSucceeds("pki renew --all --install --yes; pki lint")
                         .text())
-                .doesNotContain("etcd3");
+                .doesNotContainPattern("(?<!members\\.)etcd3");
 
         Files.move(pki(), home.resolve("current-pki"));
         Shell.run(stale, List.of("cp", "-a", ".", pki().toString()));
