@@ -19,7 +19,7 @@ public final class HostRules {
 
     /** Whether a certificate with {@code name} is valid for {@code host}, which may be an IP address in brackets. */
     public static boolean covers(AlternativeName name, String host) {
-        Optional<InetAddress> address = address(unbracketed(host));
+        Optional<InetAddress> address = addressOfHost(host);
         return switch (name.kind()) {
             case IP -> address.isPresent() && address.equals(address(name.value()));
             case DNS -> address.isEmpty() && coversName(name.value(), host);
@@ -29,7 +29,7 @@ public final class HostRules {
 
     /** Whether clients treat {@code host} as an IP address and so ignore DNS names. */
     public static boolean isAddress(String host) {
-        return address(unbracketed(host)).isPresent();
+        return addressOfHost(host).isPresent();
     }
 
     /** Whether the DNS name {@code pattern} is valid for {@code host}. Its whole first label may be {@code *}. */
@@ -72,6 +72,11 @@ public final class HostRules {
 
     private static String withoutDot(String host) {
         return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+    }
+
+    /** The zone of an IPv6 address, as in {@code fe80::1%eth0}, is ignored. */
+    private static Optional<InetAddress> addressOfHost(String host) {
+        return address(unbracketed(host).replaceFirst("^([^%]*:[^%]*)%.+", "$1"));
     }
 
     private static String unbracketed(String host) {
