@@ -41,8 +41,12 @@ public record Validity(Instant notBefore, Instant notAfter) {
 
     /** Whole days from {@code moment} to the end; negative once it is over. */
     public long daysLeft(Instant moment) {
+        return daysLeft(moment, notAfter);
+    }
+
+    /** For a certificate of which only the {@code end} is known. */
+    public static long daysLeft(Instant moment, Instant end) {
         return Math.floorDiv(
-                Duration.between(moment, notAfter).toSeconds(),
-                Duration.ofDays(1).toSeconds());
+                Duration.between(moment, end).toSeconds(), Duration.ofDays(1).toSeconds());
     }
 }

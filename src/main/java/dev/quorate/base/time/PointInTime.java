@@ -28,6 +28,7 @@ public final class PointInTime {
     private static final Pattern AGO = Pattern.compile("(?i)(.+) ago");
     private static final Pattern EPOCH = Pattern.compile("@(\\d{1,11})");
     private static final Pattern UNIT_WORD = Pattern.compile("(s)ec(?:ond)?s?|(m)in(?:ute)?s?|(h)(?:ou)?rs?|(d)ays?");
+    private static final Pattern TIME_IN_NAME = Pattern.compile("\\d{8}T\\d{6}Z");
     private static final DateTimeFormatter TEXT = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
     private static final DateTimeFormatter IN_FILE_NAME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -96,6 +97,19 @@ public final class PointInTime {
     /** {@code instant} as a part of a file name: {@code 20260301T104200Z}. */
     public static String inFileName(Instant instant) {
         return IN_FILE_NAME.format(instant);
+    }
+
+    /** The first time that {@link #inFileName} has put into {@code name}. */
+    public static Optional<Instant> ofFileName(String name) {
+        try {
+            return TIME_IN_NAME
+                    .matcher(name)
+                    .results()
+                    .findFirst()
+                    .map(time -> IN_FILE_NAME.parse(time.group(), Instant::from));
+        } catch (DateTimeException _) {
+            return Optional.empty();
+        }
     }
 
     /** {@code instant} in this machine's zone, in a form that {@link #parse} accepts. */

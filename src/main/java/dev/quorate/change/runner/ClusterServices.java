@@ -52,8 +52,17 @@ public record ClusterServices(ClusterHosts hosts, OperationTools tools, Auditor 
                 Path.of("/"),
                 () -> OperatorException.of(
                         ExitCode.BAD_CONNECTION, "the plan depends on the host of " + member.name()));
-        List<NodeLayout> members = cluster.layouts(absent);
-        return new OperationContext(cluster, members, members, absent, tools.reading(), saved, tools.timestamp());
+        return reading(cluster, absent);
+    }
+
+    /** A context that can only look, for work that has no plan. */
+    public OperationContext readOnly(KnownCluster cluster, Hosts open) {
+        return reading(cluster, member -> new ReadOnlyHost(open.of(member)));
+    }
+
+    private OperationContext reading(KnownCluster cluster, Function<NodeSpec, Host> hostOf) {
+        List<NodeLayout> members = cluster.layouts(hostOf);
+        return new OperationContext(cluster, members, members, hostOf, tools.reading(), saved, tools.timestamp());
     }
 
     /** See {@code RecordedChange}. */
@@ -105,11 +114,7 @@ public record ClusterServices(ClusterHosts hosts, OperationTools tools, Auditor 
             return cluster;
         }
         try (Hosts open = hosts.open(cluster.spec())) {
-            Function<NodeSpec, Host> readOnly = member -> new ReadOnlyHost(open.of(member));
-            List<NodeLayout> members = cluster.layouts(readOnly);
-            var context = new OperationContext(
-                    cluster, members, members, readOnly, tools.reading(), saved, tools.timestamp());
-            TlsProgress progress = TlsProgress.read(context);
+            TlsProgress progress = TlsProgress.read(readOnly(cluster, open));
             progress.notes().forEach(invocation::note);
             return cluster.foundIn(progress.actual());
         } catch (InterruptedException e) {

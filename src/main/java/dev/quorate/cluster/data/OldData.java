@@ -1,15 +1,13 @@
 package dev.quorate.cluster.data;
 
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.time.PointInTime;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,8 +24,6 @@ import java.util.stream.Stream;
 public record OldData(Node node, Path directory, Path log, List<Path> parts) {
 
     private static final ShellScript DESCRIBE = ShellScript.file("old-data", "inspect old data");
-    private static final DateTimeFormatter IN_NAME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
-    private static final Pattern TIME = Pattern.compile("\\d{8}T\\d{6}Z");
 
     /** Everything next to the directories that {@code node} has now. */
     public static List<OldData> of(Node node) throws InterruptedException {
@@ -71,7 +67,7 @@ public record OldData(Node node, Path directory, Path log, List<Path> parts) {
         String report = node.output(DESCRIBE.reads(words));
         return new Facts(
                 values(report, "kilobytes ").mapToLong(Long::parseLong).sum() << 10,
-                timeInName()
+                PointInTime.ofFileName(directory.getFileName().toString())
                         .orElseGet(() -> Instant.ofEpochSecond(values(report, "changed ")
                                 .mapToLong(Long::parseLong)
                                 .max()
@@ -84,17 +80,6 @@ public record OldData(Node node, Path directory, Path log, List<Path> parts) {
 
     private static Stream<String> values(String report, String start) {
         return report.lines().filter(line -> line.startsWith(start)).map(line -> line.substring(start.length()));
-    }
-
-    private Optional<Instant> timeInName() {
-        try {
-            return TIME.matcher(directory.getFileName().toString())
-                    .results()
-                    .findFirst()
-                    .map(time -> IN_NAME.parse(time.group(), Instant::from));
-        } catch (DateTimeException _) {
-            return Optional.empty();
-        }
     }
 
     private boolean isOfEtcd(String file) {

@@ -198,7 +198,8 @@ public record ClusterDraft(KnownCluster cluster) {
         return notes;
     }
 
-    private boolean isStored() {
+    /** Whether it is the file in the directory of the cluster, and not one of {@code --file}. */
+    public boolean isStored() {
         return file().toAbsolutePath()
                 .normalize()
                 .equals(cluster.clusterDirectory().file().toAbsolutePath().normalize());

@@ -210,11 +210,6 @@ public record RancherSettings(
         return Optional.ofNullable(values.get("server")).map(url -> new Endpoint(url).host());
     }
 
-    /** The port at which a server accepts others that join. */
-    public int joinPort() {
-        return service.system().equals(ServiceSpec.K3S.system()) ? 6443 : 9345;
-    }
-
     /** The file to which a setting is added. */
     public String file() {
         return values.getOrDefault("config", "");

@@ -99,8 +99,9 @@ public record LocalCopy(KnownCluster cluster) {
 
     /** The file of {@code --file}, without what the command has changed in memory; empty if the saved file is used. */
     public Optional<PortableFile> externalFile() {
-        Path given = cluster.document().file().toAbsolutePath().normalize();
-        return given.equals(directory().file().toAbsolutePath().normalize()) ? Optional.empty() : validFile(given);
+        return cluster.draft().isStored()
+                ? Optional.empty()
+                : validFile(cluster.document().file().toAbsolutePath().normalize());
     }
 
     private static Optional<PortableFile> validFile(Path file) {

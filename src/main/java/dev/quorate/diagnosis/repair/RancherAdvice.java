@@ -353,7 +353,7 @@ public record RancherAdvice(Repairs repairs, ClusterSpec cluster, Map<String, Ra
             missing.add("set server to https://%s:%d in %s; otherwise it cannot join, and may create a second cluster"
                     .formatted(
                             address.contains(":") ? "[" + address + "]" : address,
-                            server.settings().joinPort(),
+                            cluster.service().joinPort(),
                             server.settings().serverSetIn().isEmpty()
                                     ? server.settings().file()
                                     : places(server)));

@@ -198,6 +198,11 @@ public record ServiceSpec(
         return manager == Manager.K3S || manager == Manager.RKE2;
     }
 
+    /** The port at which a server of k3s or RKE2 accepts others that join. */
+    public int joinPort() {
+        return manager == Manager.K3S ? 6443 : 9345;
+    }
+
     /** The name of the manager in paths and commands: {@code k3s}. */
     public String system() {
         return manager.name().toLowerCase(Locale.ROOT);

@@ -10,6 +10,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.data.KnownMembership;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.output.ByteSize;
@@ -41,11 +42,12 @@ record OldDataCleanup(String cluster, List<OldDataView.Row> chosen) implements C
                     Hint.diagnose("run 'recover %s'".formatted(cluster)).thenRepeat());
         }
         List<Node> nodes = OperationContext.nodes(context.reached());
+        RunningCluster running = context.etcd();
+        KnownMembership known = membership(context);
         return chosen.stream()
                 .flatMap(row -> nodes.stream()
                         .filter(node -> node.name().equals(row.member()))
-                        .map(node ->
-                                Stage.of(new DeleteOldData(row.data(), node, context.etcd(), membership(context)))))
+                        .map(node -> Stage.of(new DeleteOldData(row.data(), node, running, known))))
                 .toList();
     }
 

@@ -1,28 +1,22 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.adapter.remote.Host;
-import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.runner.ClusterServices;
 import dev.quorate.cluster.data.KnownMembership;
 import dev.quorate.cluster.data.OldData;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.output.Visible;
-import dev.quorate.model.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,14 +29,11 @@ record OldDataSurvey(List<OldDataView.Row> rows, List<String> unread) {
 
     static OldDataSurvey of(ClusterServices access, KnownCluster cluster) throws InterruptedException {
         try (ClusterHosts.Hosts open = access.hosts().open(cluster.spec())) {
-            Function<NodeSpec, Host> hosts = member -> new ReadOnlyHost(open.of(member));
-            List<NodeLayout> members = cluster.layouts(hosts);
-            OperationTools tools = access.tools().reading();
-            var context =
-                    new OperationContext(cluster, members, members, hosts, tools, access.saved(), tools.timestamp());
+            OperationContext context = access.readOnly(cluster, open);
             KnownMembership known = OldDataCleanup.membership(context);
             RunningCluster running = context.etcd(); // only this thread knows the login of the command
-            List<OldDataSurvey> found = ParallelWork.onHosts(members, member -> of(member.node(), running, known));
+            List<OldDataSurvey> found =
+                    ParallelWork.onHosts(context.all(), member -> of(member.node(), running, known));
             return new OldDataSurvey(
                     found.stream().flatMap(host -> host.rows().stream()).toList(),
                     found.stream().flatMap(host -> host.unread().stream()).toList());

@@ -3,6 +3,7 @@ package dev.quorate.feature.observe.status;
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.x509.Validity;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.kernel.output.Cell;
@@ -44,12 +45,7 @@ record MemberRow(MemberReadings readings, ClusterState cluster, Instant now) {
 
     /** The whole days until its certificate expires; negative if it has expired. */
     Optional<Long> certificateDays() {
-        return readings.certificate().map(certificate -> daysBetween(now, certificate.expires()));
-    }
-
-    static long daysBetween(Instant now, Instant end) {
-        return Math.floorDiv(
-                Duration.between(now, end).toSeconds(), Duration.ofDays(1).toSeconds());
+        return readings.certificate().map(certificate -> Validity.daysLeft(now, certificate.expires()));
     }
 
     /** Why it does not answer, or is not ready to serve clients. */

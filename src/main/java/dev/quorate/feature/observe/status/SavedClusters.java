@@ -1,6 +1,7 @@
 package dev.quorate.feature.observe.status;
 
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.x509.Validity;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -60,7 +61,7 @@ record SavedClusters(SharedServices shared, BiFunction<String, Long, KnownBackup
     private ClusterRow probe(String name, Session session) throws InterruptedException {
         Instant asked = shared.clock().instant();
         var status = new ClusterStatus(shared, shared.connections()::client, backups);
-        Optional<Long> ownDays = status.clientCertificateEnd().map(end -> MemberRow.daysBetween(asked, end));
+        Optional<Long> ownDays = status.clientCertificateEnd().map(end -> Validity.daysLeft(asked, end));
         String problem;
         try (EtcdClient client = shared.connections().openUnasked(session)) {
             var asking = new ClusterStatus(shared, () -> client, backups);

@@ -18,8 +18,7 @@ final class SshKeys {
             "[A-Za-z0-9_][A-Za-z0-9_.-]*|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*(%[A-Za-z0-9]+)?",
             "specify an address, a DNS name or a Host from ~/.ssh/config");
 
-    private static final String USER_TEXT = SshSpec.USER_NAME;
-    private static final Pattern STOP = Pattern.compile("(" + USER_TEXT
+    private static final Pattern STOP = Pattern.compile("(" + SshSpec.USER_NAME
             + "@)?([A-Za-z0-9_][A-Za-z0-9_.-]*|\\[[0-9A-Fa-f:.]+]|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)" + "(:[0-9]{1,5})?");
     private static final WordFormat<String> STOPS = WordFormat.where(
             word -> Stream.of(word.split(",", -1)).map(String::strip).allMatch(STOP.asMatchPredicate()),
@@ -30,7 +29,7 @@ final class SshKeys {
 
     private static final FileKey<SshSpec, Optional<String>> USER = local(
                     "user",
-                    WordFormat.matching(USER_TEXT, "specify a user name such as ops")
+                    WordFormat.matching(SshSpec.USER_NAME, "specify a user name such as ops")
                             .optional(),
                     SshSpec::user)
             .example("root");
