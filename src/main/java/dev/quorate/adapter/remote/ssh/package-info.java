@@ -23,6 +23,10 @@
  * <p>{@code ssh -G} resolves the configuration of a host, so that it means what it means to {@code ssh}; a reader of our own
  * serves machines without OpenSSH. Both yield {@code SshOptions}. A setting that changes the route or the trust is applied or
  * named in a message. {@code known_hosts} is parsed here, because sshj does not report which line contradicts a changed key.
+ *
+ * <p>Our reader understands {@code Host}, {@code Include}, and {@code Match} with {@code all}, {@code host}, {@code originalhost},
+ * {@code user} and {@code localuser}, in {@code ~/.ssh/config} and {@code /etc/ssh/ssh_config}. A refused login is not repeated with
+ * the same keys, because OpenSSH 9.8 and later block an address after a few refusals.
  */
 @NullMarked
 package dev.quorate.adapter.remote.ssh;
