@@ -22,8 +22,9 @@
  * one used last, else none. Without a context, lines go to 127.0.0.1:2379 as in etcdctl. {@code --context ''} means none.
  * On a control-plane node, a session without any endpoint or TLS setting gets those of kubeadm, all together or not at all.
  *
- * <p>Passwords are never stored. A context keeps the user and, optionally, the name of a file whose first line is the
- * password. Otherwise the operator is asked for the password when the first connection is made.
+ * <p>A context keeps the user and, optionally, the name of a file whose first line is the password. Otherwise the operator is
+ * asked for the password when the first connection is made. Quorate writes such a file only if the operator lets
+ * {@code auth enable} keep the login.
  *
  * <p><b>Protection.</b> A context can be marked as protected. The mark is a file next to the context, so it remains when the
  * context is saved again, and applies to every console at once. {@link dev.quorate.session.Protection} reports whether a
