@@ -15,7 +15,9 @@
  * <p><b>Streams.</b> The launcher does all reading and writing on request, because opening its files again would lose their
  * position and fail for sockets. Each request is answered, so the line sees a closed pipe or a full disk as it would itself.
  *
- * <p><b>State.</b> Each line gets new objects, and reads its settings and files again. Only connections are kept.
+ * <p><b>State.</b> Each line gets new objects, and reads its settings and files again. Only connections are kept. No
+ * argument, variable or value is written to a file. A line that only reads runs again if the process is killed before it has read
+ * input or printed output.
  */
 @NullMarked
 package dev.quorate.console.background;
