@@ -1,6 +1,7 @@
 /**
  * {@code kv export} and {@code kv import}. A key file is one JSON object or YAML mapping from keys to values, so that people can
- * read it, edit it and compare it in Git. It has no revisions or leases, because they mean nothing in another cluster.
+ * read it, edit it and compare it in Git. It has no revisions, because they mean nothing in another cluster. It has
+ * the IDs of leases, so that an import does not make a temporary key permanent.
  *
  * <p>An import reads and sorts the whole file before it compares or writes anything. Large files are sorted in temporary files, so
  * memory use does not depend on the number of keys.
