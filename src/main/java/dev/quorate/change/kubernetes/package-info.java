@@ -7,6 +7,10 @@
  * console can see that they are stopped and start them. No manifest is edited.
  *
  * <p>Certificates are renewed by kubeadm itself on each node, so the key of its CA is never read.
+ *
+ * <p>Other API servers are known only from {@code /registry/masterleases/}. After a recovery, this machine asks them for
+ * {@code /readyz}, which never changes the exit status. A snapshot may be from another cluster, so a restore asks only those that were
+ * also registered just before it.
  */
 @NullMarked
 package dev.quorate.change.kubernetes;

@@ -6,6 +6,12 @@
  *
  * <p>Under {@code OrderedReady}, pods that need each other for a quorum would never all be created. Quorate then creates them itself,
  * because the policy cannot be changed without deleting the owner's StatefulSet.
+ *
+ * <p>A diagnosis does not mount the volume of a serving member. A member is serving if it reports a leader. If it does not respond to
+ * this machine, it still counts as serving while its pod and a majority of all pods are ready, unless its log of the last 20 seconds
+ * shows that it cannot finish its start. If that log cannot be read, the member is reported as not inspected. At the log level
+ * {@code warn}, etcd does not log the end of its start, so a member can be mistaken for one that is not serving in the first 20
+ * seconds after a slow start.
  */
 @NullMarked
 package dev.quorate.change.runtime.statefulset;
