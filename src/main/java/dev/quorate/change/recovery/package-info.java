@@ -16,6 +16,13 @@
  * whole log of the survivor counts as committed, as if it had been elected leader. The flag is used on a copy: some
  * releases cannot start a second time with data on which it was used. With the others, the operator may choose to use it on the
  * original ({@link dev.quorate.change.recovery.ForceInPlace}).
+ *
+ * <p>Large data goes to one member, which starts alone, because the hosts usually reach each other faster than this machine
+ * reaches them. The new cluster is compared with a sample of the source's keys, or only with its last changes if the source
+ * stays on a host. With authentication and no login, only the files are checked.
+ *
+ * <p>Without its record, a recovery is recognised only while a recovered member responds: by a revision that was raised by at
+ * least 500,000,000, or after a recovery in place by its member list.
  */
 @NullMarked
 package dev.quorate.change.recovery;
