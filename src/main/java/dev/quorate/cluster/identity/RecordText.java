@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The stored form of a {@link ClusterRecord}, which {@code docs/reference/cluster-record.md} describes. Unknown lines are ignored. */
+/** The stored form of a {@link ClusterRecord}, which the comment of this package describes. Unknown lines are ignored. */
 final class RecordText {
     private static final String HEADING = "quorate-cluster-record 1";
     private static final String END = "end";
