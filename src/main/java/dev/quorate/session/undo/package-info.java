@@ -5,8 +5,8 @@
  * has changed in the meantime.
  *
  * <p>{@link dev.quorate.session.undo.UndoJournal} records the revisions of the operator's own writes. The previous values are in
- * etcd's history, at the revision before the write, until that is compacted. So no values are stored on this machine, and a
- * write needs no additional request.
+ * etcd's history, at the revision before the write, until that is compacted. So a write needs no additional request. Only the values of
+ * deleted keys can be stored on this machine, in an {@code UndoFile}.
  */
 @NullMarked
 package dev.quorate.session.undo;
