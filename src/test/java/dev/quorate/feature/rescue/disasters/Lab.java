@@ -104,6 +104,10 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript, Atomi
         for (int left = MAX_HINTS; left > 0 && result.status() != 0 && hints.follow(line, hintOf(result)); left--) {
             result = attempt.run();
         }
+        // A shrink without the key of the CA succeeds, and says how to revoke the certificates afterwards.
+        if (result.text().contains("To revoke them, run 'pki import") && hints.follow(line, "pki import")) {
+            type("pki crl --yes");
+        }
         return result;
     }
 
