@@ -174,8 +174,9 @@ final class RecordWriter implements StepGate {
 
     private void send(SharedRecord next, boolean watch) throws InterruptedException {
         copy.announce(next);
-        List<HostRecord.Answer> answers = ParallelWork.onHosts(List.copyOf(targets), host -> send(next, host, watch));
+        // Some hosts may have it even if Ctrl-C stops the writing, so the next version must descend from it.
         last = next;
+        List<HostRecord.Answer> answers = ParallelWork.onHosts(List.copyOf(targets), host -> send(next, host, watch));
         written = true;
         if (answers.contains(HostRecord.Answer.WRITTEN)) {
             copy.setBase(next);

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.x509.AlternativeName;
 import dev.quorate.adapter.x509.AuthorityRequest;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.Subject;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.base.time.Sleeper;
@@ -68,6 +70,7 @@ import dev.quorate.testing.Auditors;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.etcd.Shell;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,8 +83,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -116,6 +121,7 @@ class SeveralHomesTest {
     private Home bob;
     private List<String> reachable = ALL;
     private SavedConnection contexts = _ -> Optional.empty();
+    private UnaryOperator<Host> view = UnaryOperator.identity();
 
     /** Applies the cluster file, by writing it to each host. */
     private record Apply(RecordUse recordUse, Runnable halfway) implements ClusterOperation {
@@ -439,6 +445,30 @@ class SeveralHomesTest {
         job.apply();
         new Home("job2").withCheckout(FILE).apply();
         assertThat(applied("etcd1")).content().contains("127.0.0.3");
+    }
+
+    @Test
+    void ctrlCWhileTheRecordIsWrittenMakesNoFork() throws Exception {
+        Path first = record("etcd1");
+        String before = Files.readString(first);
+        var pending = new AtomicBoolean(true);
+        view = host -> (Host) Proxy.newProxyInstance(
+                Host.class.getClassLoader(), new Class<?>[] {Host.class}, (_, method, arguments) -> {
+                    Object result = method.invoke(host, arguments);
+                    boolean command = arguments != null && arguments[0] instanceof ShellCommand;
+                    if (command && !Files.readString(first).equals(before) && pending.getAndSet(false)) {
+                        throw new Interruption();
+                    }
+                    return result;
+                });
+        FakeInvocation line = FlagCommand.line().assumingYes();
+
+        assertThatThrownBy(() -> alice.run(line, new Touch(RecordUse.CHANGE, _ -> {})))
+                .isInstanceOfAny(Interruption.class, InterruptedException.class);
+
+        assertThat(line.notes()).noneMatch(note -> note.contains("has not seen"));
+        assertThat(record("etcd2")).hasSameTextualContentAs(first);
+        assertThat(record("etcd3")).hasSameTextualContentAs(first);
     }
 
     @Test
@@ -812,9 +842,9 @@ class SeveralHomesTest {
                 Supplier<Host> absent = () -> new AbsentHost(
                         member.name(), root, () -> OperatorException.of(ExitCode.BAD_CONNECTION, "no route"));
                 return reachable.contains(member.name())
-                        ? MemberRuntime.of(spec)
+                        ? view.apply(MemberRuntime.of(spec)
                                 .site()
-                                .host(spec, member, root.resolve("hosts"), Sleeper.real(), absent)
+                                .host(spec, member, root.resolve("hosts"), Sleeper.real(), absent))
                         : absent.get();
             }
 
