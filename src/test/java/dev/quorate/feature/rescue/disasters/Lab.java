@@ -106,7 +106,7 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript, Atomi
         }
         // A shrink without the key of the CA succeeds, and says how to revoke the certificates afterwards.
         if (result.text().contains("To revoke them, run 'pki import") && hints.follow(line, "pki import")) {
-            type("pki crl --yes");
+            type("pki crl --cluster lab --yes");
         }
         return result;
     }
