@@ -23,6 +23,8 @@
  *
  * <p>Without its record, a recovery is recognised only while a recovered member responds: by a revision that was raised by at
  * least 500,000,000, or after a recovery in place by its member list.
+ *
+ * <p>The members of containers and StatefulSets always get their data from this machine, however large it is.
  */
 @NullMarked
 package dev.quorate.change.recovery;

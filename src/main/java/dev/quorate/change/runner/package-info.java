@@ -11,6 +11,10 @@
  *
  * <p>A {@link dev.quorate.change.runner.RollingChange} is also recorded on the hosts. Unlike the lock, its record outlasts the
  * console, so that any console can pause it, abort it or take it over.
+ *
+ * <p>If no host can be locked, only a recovery continues. A change that hangs must not delay a recovery, so a recovery also takes
+ * the lock from an ordinary change. An operation that uses only the API of etcd, such as {@code space recover}, counts as a
+ * recovery while an alarm is raised.
  */
 @NullMarked
 package dev.quorate.change.runner;

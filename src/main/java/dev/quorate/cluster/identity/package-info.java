@@ -22,6 +22,10 @@
  * <p>{@code since} is when the cluster got its current data, and {@code revision} is its revision at the time in {@code written}.
  * {@code retired} is an ID that the cluster had before a recovery. {@code left-out} is a member that a recovery excluded, with its
  * name, address, endpoint, old cluster ID and old member ID. An unknown ID is 0.
+ *
+ * <p>The copies are {@code journal/identity} in the cluster's directory, and {@code /var/lib/quorate-etcd.service/cluster} on
+ * each host. From them, a diagnosis learns of a colleague's recovery, and {@code cluster up} refuses to start an excluded member
+ * or to create an empty cluster on hosts that already had one. {@code cluster down} deletes all copies.
  */
 @NullMarked
 package dev.quorate.cluster.identity;

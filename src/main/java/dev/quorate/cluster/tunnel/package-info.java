@@ -6,6 +6,9 @@
  * directly, no command waits for a search or logs in for one, unless the silent member is known to be alive.
  *
  * <p>Routes belong to the name of a cluster, because clusters behind different bastions can have the same addresses.
+ *
+ * <p>The members that need a tunnel are remembered in {@code tunnels/CLUSTER} in the state directory. That file can be deleted at
+ * any time.
  */
 @NullMarked
 package dev.quorate.cluster.tunnel;

@@ -12,6 +12,13 @@
  * shows that it cannot finish its start. If that log cannot be read, the member is reported as not inspected. At the log level
  * {@code warn}, etcd does not log the end of its start, so a member can be mistaken for one that is not serving in the first 20
  * seconds after a slow start.
+ *
+ * <p>A repair is refused in these cases: an operator owns the StatefulSet; the number of replicas is neither 0 nor the number of
+ * members; the data is not on a claim, or the claim is being deleted or is {@code ReadWriteOncePod}; the {@code subPathExpr} of
+ * the data is known only while the pod runs; a {@code preStop} hook other than Bitnami's removes the member; Kubernetes would not
+ * admit or schedule the next pod; the Service publishes only ready pods, which are ready only with a quorum; a {@code partition}
+ * keeps a pod of an {@code OrderedReady} StatefulSet at an older template. A restore is also refused while the disaster recovery
+ * of Bitnami's chart is on.
  */
 @NullMarked
 package dev.quorate.change.runtime.statefulset;

@@ -5,6 +5,8 @@
  *
  * <p>An import reads and sorts the whole file before it compares or writes anything. Large files are sorted in temporary files, so
  * memory use does not depend on the number of keys.
+ *
+ * <p>An import writes up to 100 keys in each transaction, or one object of Kubernetes.
  */
 @NullMarked
 package dev.quorate.feature.data.kv.file;
