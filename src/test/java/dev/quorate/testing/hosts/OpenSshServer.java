@@ -98,6 +98,11 @@ public final class OpenSshServer implements AutoCloseable {
         return log().lines().filter(line -> line.startsWith("Accepted ")).count();
     }
 
+    /** How many connections it has accepted, with {@code LogLevel VERBOSE}. It logs each one before it answers, but its end at any time. */
+    public long connections() throws IOException {
+        return log().lines().filter(line -> line.startsWith("Connection from ")).count();
+    }
+
     /** Whether it has users of its own, so that {@link #GUEST} may come in. */
     public static boolean isRoot() {
         return System.getProperty("user.name").equals("root");

@@ -372,16 +372,20 @@ class SshLoginIT {
     @Test
     void aWrongKeyIsOfferedOnOneConnection() throws Exception {
         try (OpenSshServer own = OpenSshServer.start(
-                home.resolve("own"), "PasswordAuthentication no", "KbdInteractiveAuthentication no")) {
+                home.resolve("own"),
+                "PasswordAuthentication no",
+                "KbdInteractiveAuthentication no",
+                "LogLevel VERBOSE")) {
             SshSettings settings = login.settings()
                     .withIdentities(List.of(login.authorized("key", "ed25519", "")))
                     .withAcceptNew(true)
                     .withPort(OptionalInt.of(own.port()));
+            long before = own.connections();
 
             assertThatThrownBy(() -> comesIn(SshQuestions.nobody(), settings))
                     .hasMessageContaining("rejected every login method");
 
-            assertThat(own.log()).containsOnlyOnce("authenticating user");
+            assertThat(own.connections()).as(own.log()).isEqualTo(before + 1);
         }
     }
 }
