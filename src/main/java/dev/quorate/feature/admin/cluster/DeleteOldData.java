@@ -1,18 +1,22 @@
 package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.change.step.member.DestructiveStep;
 import dev.quorate.cluster.data.KnownMembership;
 import dev.quorate.cluster.data.OldData;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** Deletes what a repair has moved aside, if the cluster is proved to have its content. */
-record DeleteOldData(OldData listed, Node node, RunningCluster cluster, KnownMembership known)
+record DeleteOldData(
+        OldData listed, Node node, RunningCluster cluster, KnownMembership known, ClusterDirectory directory)
         implements DestructiveStep {
 
     @Override
@@ -30,6 +34,11 @@ record DeleteOldData(OldData listed, Node node, RunningCluster cluster, KnownMem
         OldData old = listed.on(node);
         if (old.parts().isEmpty()) {
             return StepState.done("already deleted");
+        }
+        if (directory.has(StateFile.RECOVERY)) {
+            return StepState.blocked(
+                    "a recovery of %s is unfinished, and may still need the old data".formatted(cluster.name()),
+                    Hint.diagnose("run 'recover %s'".formatted(cluster.name())).thenRepeat());
         }
         Optional<StepState.Blocked> refusal = new OldDataProof(old, cluster, known).refusal(old.facts());
         if (refusal.isPresent()) {

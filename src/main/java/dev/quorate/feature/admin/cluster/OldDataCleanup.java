@@ -1,9 +1,6 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.Interruption;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
@@ -11,7 +8,6 @@ import dev.quorate.cluster.data.KnownMembership;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
-import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.Visible;
@@ -35,19 +31,14 @@ record OldDataCleanup(String cluster, List<OldDataView.Row> chosen) implements C
 
     @Override
     public List<Stage> plan(OperationContext context) {
-        if (context.clusterDirectory().has(StateFile.RECOVERY)) {
-            throw OperatorException.of(
-                    ExitCode.ERROR,
-                    "a recovery of %s is unfinished, and may still need the old data".formatted(cluster),
-                    Hint.diagnose("run 'recover %s'".formatted(cluster)).thenRepeat());
-        }
         List<Node> nodes = OperationContext.nodes(context.reached());
         RunningCluster running = context.etcd();
         KnownMembership known = membership(context);
         return chosen.stream()
                 .flatMap(row -> nodes.stream()
                         .filter(node -> node.name().equals(row.member()))
-                        .map(node -> Stage.of(new DeleteOldData(row.data(), node, running, known))))
+                        .map(node -> Stage.of(
+                                new DeleteOldData(row.data(), node, running, known, context.clusterDirectory()))))
                 .toList();
     }
 

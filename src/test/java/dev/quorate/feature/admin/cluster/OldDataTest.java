@@ -12,7 +12,9 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.data.KnownMembership;
 import dev.quorate.cluster.data.OldData;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.HeldKeys;
 import dev.quorate.kernel.plan.Step;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,6 +43,9 @@ class OldDataTest {
             .member(2, "etcd2", "http://e2")
             .answering("http://e1", 1, 1, 100)
             .answering("http://e2", 2, 1, 100);
+
+    @TempDir
+    private Path home;
 
     @ParameterizedTest
     @CsvSource({
@@ -61,6 +67,16 @@ class OldDataTest {
         StepState found = trial.after(DeleteOldData.class, this::step, () -> members.answering("http://e2", 2, 0, 100));
 
         assertThat(found).isInstanceOf(StepState.Blocked.class).asString().contains("not healthy", "recover prod");
+    }
+
+    @Test
+    void nothingIsDeletedAfterARecoveryHasBegun() {
+        StepState found = trial.after(
+                DeleteOldData.class,
+                this::step,
+                () -> new ClusterDirectory(home).state(StateFile.RECOVERY).write("begun"));
+
+        assertThat(found).isInstanceOf(StepState.Blocked.class).asString().contains("unfinished", "recover prod");
     }
 
     @Test
@@ -115,7 +131,7 @@ class OldDataTest {
         var cluster = new RunningCluster(
                 "prod", _ -> members, settings, new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofMillis(250)));
         var old = new OldData(trial.node(), PARKED, PARKED.resolve("member/wal"), List.of(PARKED));
-        return new DeleteOldData(old, trial.node(), cluster, KnownMembership.of(2));
+        return new DeleteOldData(old, trial.node(), cluster, KnownMembership.of(2), new ClusterDirectory(home));
     }
 
     private static KeyValue key(String name, String value, long created, long modified) {
