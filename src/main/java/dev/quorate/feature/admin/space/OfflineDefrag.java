@@ -13,6 +13,7 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.ByteSize;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -40,8 +41,11 @@ record OfflineDefrag(Host here, EtcdBinaries binaries) {
         }
         try {
             PosixFileAttributes before = Files.readAttributes(database, PosixFileAttributes.class);
-            tool.defragment(here, directory.toAbsolutePath());
-            keepOwner(database, before);
+            try {
+                tool.defragment(here, directory.toAbsolutePath());
+            } finally {
+                keepAccess(database, before);
+            }
             invocation.note("finished defragmenting directory %s with %s: %s before, %s now"
                     .formatted(
                             directory, tool.name(), ByteSize.text(before.size()), ByteSize.text(Files.size(database))));
@@ -61,12 +65,16 @@ record OfflineDefrag(Host here, EtcdBinaries binaries) {
         }
     }
 
-    /** The tool writes a new file. If that belongs to root, etcd can no longer start. */
-    private static void keepOwner(Path database, PosixFileAttributes before) throws IOException {
-        var now = Files.getFileAttributeView(database, PosixFileAttributeView.class);
+    /** The tool writes a new file, and may fail or be stopped after that. If the file belongs to root, etcd can no longer start. */
+    private static void keepAccess(Path database, PosixFileAttributes before) throws IOException {
+        if (Files.readAttributes(database, PosixFileAttributes.class).fileKey().equals(before.fileKey())) {
+            return;
+        }
+        var now = Files.getFileAttributeView(database, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
         if (!now.getOwner().equals(before.owner())) {
             now.setOwner(before.owner());
             now.setGroup(before.group());
         }
+        now.setPermissions(before.permissions());
     }
 }

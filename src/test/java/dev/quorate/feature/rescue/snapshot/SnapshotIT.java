@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -207,6 +208,31 @@ class SnapshotIT {
         assertThat(running.errorText()).contains("a running etcd or another program is using it");
         assertThat(stopped.errorText()).startsWith("finished defragmenting directory " + data);
         assertThat(connected().run("get", "some/key").output()).contains("a value");
+    }
+
+    /** The owner is put back together with the mode, and only root could test it. */
+    @Test
+    void aDatabaseStaysAccessibleIfTheToolStopsAfterReplacingIt() throws Exception {
+        etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
+        etcd.server(0).kill();
+        Path data = etcd.server(0).dataDirectory();
+        Path database = data.resolve("member/snap/db");
+        Files.setPosixFilePermissions(database, PosixFilePermissions.fromString("rw-rw----"));
+        Path tool = Files.createDirectory(directory.resolve("tools")).resolve("etcdutl");
+        Files.writeString(
+                tool, """
+                #!/bin/sh
+                '%s' "$@" && [ "$1" != defrag ]
+                """.formatted(EtcdBinaries.etcd(EtcdBinaries.V3_5).resolveSibling("etcdutl")));
+        Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("rwx------"));
+
+        Result failed = new Program(directory.resolve("home"))
+                .with("PATH", tool.getParent().toString())
+                .run("defrag", "--data-dir", data.toString());
+
+        assertThat(failed.status()).as(failed.errorText()).isEqualTo(1);
+        assertThat(failed.errorText()).startsWith("Error: etcdutl");
+        assertThat(Files.getPosixFilePermissions(database)).isEqualTo(PosixFilePermissions.fromString("rw-rw----"));
     }
 
     private void restore(EtcdCluster cluster, Path file, String... more) {
