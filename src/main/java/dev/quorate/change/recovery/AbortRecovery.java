@@ -167,10 +167,7 @@ public final class AbortRecovery implements ClusterOperation {
 
     @Override
     public List<Stage> plan(OperationContext context) {
-        List<StagedData> staged = context.reached().stream()
-                .map(member ->
-                        record.staged(new OwnRecovery(context.clusterDirectory(), record).confirmed(member.node())))
-                .toList();
+        List<StagedData> staged = staged(context);
         var deleted = new DeletedDatabases(staged.stream().map(StagedData::node).toList());
         return Stage.sequence(
                 List.of(Stage.parallel(
@@ -184,13 +181,25 @@ public final class AbortRecovery implements ClusterOperation {
                                 && !(record.verified() && record.first().isPresent())
                         ? recordNewCluster(context)
                         : List.of(),
-                List.of(
-                        Stage.parallel(staged, data -> new CorrectStartGuard(data.node())),
-                        Stage.parallel(staged, data -> new RemoveRecoveryFiles(data, true)),
-                        Stage.oneByOne(
-                                journals(context),
-                                file -> new KeepRecord(
-                                        context.tools().here(), "delete record", file, Optional.empty()))));
+                cleanUp(context));
+    }
+
+    /** The stages that end the recovery, and leave the data of every member where it is. */
+    List<Stage> cleanUp(OperationContext context) {
+        List<StagedData> staged = staged(context);
+        return List.of(
+                Stage.parallel(staged, data -> new CorrectStartGuard(data.node())),
+                Stage.parallel(staged, data -> new RemoveRecoveryFiles(data, true)),
+                Stage.oneByOne(
+                        journals(context),
+                        file -> new KeepRecord(context.tools().here(), "delete record", file, Optional.empty())));
+    }
+
+    private List<StagedData> staged(OperationContext context) {
+        return context.reached().stream()
+                .map(member ->
+                        record.staged(new OwnRecovery(context.clusterDirectory(), record).confirmed(member.node())))
+                .toList();
     }
 
     /** Once its files are deleted, the hosts no longer show that they have the new data, so the record says it first. */

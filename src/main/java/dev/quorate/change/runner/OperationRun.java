@@ -7,6 +7,7 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.base.reading.ReadScope;
 import dev.quorate.change.clients.RefusalGate;
 import dev.quorate.change.identity.IdentityGate;
@@ -16,6 +17,7 @@ import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.RecordUse;
+import dev.quorate.change.recovery.OvertakenRecovery;
 import dev.quorate.change.step.member.RemoveMember;
 import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClusterLock;
@@ -35,7 +37,6 @@ import dev.quorate.kernel.plan.PlanQuestions;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.PlanRunner;
 import dev.quorate.kernel.plan.Stage;
-import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepGate;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
@@ -253,7 +254,7 @@ final class OperationRun implements AutoCloseable {
         OperationRecorder recorder = new OperationRecorder(operation, context, listener::warned);
         operation.clientChanges(context).forEach(change -> change.begin(context.clusterDirectory()));
         var identity = new IdentityGate(context);
-        var returned = new ReturnedData(context, corruption, this::runAside);
+        var returned = new ReturnedData(context, corruption, step -> runAside(List.of(Stage.of(step))));
         // The gates that can refuse a step come first, so that nothing is recorded for a step that does not run.
         StepGate gates = held.locking()
                 .then(returned)
@@ -290,14 +291,26 @@ final class OperationRun implements AutoCloseable {
                 .anyMatch(step -> step.unwrapped() instanceof RemoveMember);
     }
 
-    /** Runs a step that no plan can foresee. */
-    private void runAside(Step step) {
+    /** Runs steps that no plan can foresee. */
+    private void runAside(List<Stage> stages) {
         planRunner()
-                .run(
-                        Plan.ofCommand(operation.name(), List.of(Stage.of(step))),
-                        PlanListener.NONE,
-                        PlanQuestions.NONE,
-                        held.locking());
+                .run(Plan.ofCommand(operation.name(), stages), PlanListener.NONE, PlanQuestions.NONE, held.locking());
+    }
+
+    /** The operation is complete whatever happens here. If the recovery stays on record, {@code recover} says how to abort it. */
+    void endOvertakenRecovery(HostSurvey checked) throws InterruptedException {
+        if (operation.isRecovery() || operation.access() == MemberAccess.READS || !request.talksToOperator()) {
+            return;
+        }
+        try (var _ = ReadScope.afresh(OvertakenRecovery.class)) {
+            Optional<OvertakenRecovery> overtaken = OvertakenRecovery.find(context(checked, tools));
+            if (overtaken.isPresent()) {
+                runAside(overtaken.get().stages());
+                request.invocation().note(overtaken.get().end());
+            }
+        } catch (OperatorException e) {
+            Tolerated.failure("end the interrupted recovery", e);
+        }
     }
 
     /** What is known about the data of the members that the steps have started. */

@@ -29,6 +29,7 @@ import java.util.Optional;
  *   <li>Check the hosts. Stop if a needed one is unfit, and leave the other unfit ones out.
  *   <li>Build the plan again, and run its steps. Compare the data of the members that they have started: see {@link ReturnedData}.
  *   <li>If no host was left out, record that the operation is complete, with the unfinished ones that it ends.
+ *       End a recovery that it has overtaken.
  *   <li>Unlock the directory, report the result, write the final shared record, and unlock the hosts.
  * </ol>
  *
@@ -111,8 +112,9 @@ public final class OperationRunner {
         run.requirePrerequisites(reached);
         run.begin();
         HostSurvey checked = run.checkHosts(reached);
-        PlanReport report = run.runSteps(checked);
-        return run.complete(report);
+        PlanReport report = run.complete(run.runSteps(checked));
+        run.endOvertakenRecovery(checked);
+        return report;
     }
 
     private PlanReport conclude(RunRequest request, OperationRun run, PlanReport report) throws Exception {

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A restore is interrupted, and the operator gives the restore up. */
 @Timeout(300)
@@ -164,6 +166,39 @@ class AbortRecoveryIT {
 
         assertThat(cluster.missing(List.of("kept", "later"))).containsExactly("later");
         assertThat(cluster.state().votes().healthy()).isEqualTo(3);
+    }
+
+    /** The members with the new data are the majority, or the minority. */
+    @ParameterizedTest
+    @CsvSource({"etcd1 etcd2, etcd3, have its data", "etcd3, etcd3, did not take effect"})
+    void aRecoveryEndsWhenTheClusterWasRepairedInAnotherWay(String replaced, String rebuilt, String note)
+            throws Exception {
+        RecoveryRecord record = interruptedAfter(StopMember.TITLE);
+        List<Node> nodes = Stream.of("etcd1", "etcd2", "etcd3")
+                .map(member -> cluster.layout(member).node())
+                .toList();
+        for (Node node : nodes) {
+            if (replaced.contains(node.name())) {
+                record.staged(node).replace();
+            }
+            if (!node.name().equals(rebuilt)) {
+                node.host().services().start(node.service());
+            }
+        }
+        program().scriptSucceeds("wait quorum");
+
+        Program.Result repair = program().scriptSucceeds("recover member %s --yes".formatted(rebuilt));
+
+        assertThat(repair.errorText()).contains(note);
+        assertThat(program().runScript("recover").output())
+                .contains("lab: healthy")
+                .doesNotContain("interrupted");
+        for (Node node : nodes) {
+            assertThat(record.staged(node).hasRemains()).as(node.name()).isFalse();
+        }
+        assertThat(record.staged(cluster.layout(replaced.split(" ")[0]).node()).parked())
+                .isNotEmpty();
+        assertThat(cluster.missing(List.of("kept"))).isEmpty();
     }
 
     @Test
