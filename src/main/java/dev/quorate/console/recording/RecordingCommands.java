@@ -18,7 +18,7 @@ public record RecordingCommands(Recording recording) implements CommandGroup {
                 CommandSpec.named("record start", "Starts recording the commands that you type to a script")
                         .example("record start steps.quorate")
                         .details("""
-                            To replay the commands, use run FILE. Secrets are replaced with environment variables, which are listed in the file. Member IDs are replaced with names, and the lease IDs and revisions of earlier commands with variables. A command that may not replay gets a warning. Failed commands are saved as comments. A replay on another cluster warns before its first change.
+                            To replay the commands, use run FILE. Secrets are replaced with environment variables, which are listed in the file. Member IDs are replaced with names, and the lease IDs and revisions of earlier commands with variables. A command that may not replay gets a warning. Failed commands are saved as comments. A replay on another cluster is refused, unless you name that cluster with --context.
                             """)
                         .arguments(FILE)
                         .inScripts(_ -> recording.requireConsole())

@@ -64,7 +64,7 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
                         With a continuous backup (snapshot follow), --at is exact, and also works after a compaction. Without
                         one, it is refused if this machine does not know which changes of the keys came before that time.
 
-                        --last undoes the last put, del, txn, kv import, snapshot put-back or kv revert from this machine,
+                        --last undoes the last put, del, txn, edit, kv import, snapshot put-back or kv revert from this machine,
                         provided that etcd still has the revision before it. Running it again undoes the undo.
                         """)
                 .arguments(KEY)
