@@ -64,7 +64,8 @@ public record SnapshotSchedule(
 
         /** What a plan must say about the login, as the end of a sentence. */
         public String statement() {
-            return user().map(user -> "; the password of " + user + " is stored there, and only root can read it")
+            return user().map(
+                            user -> "; the password of " + user + " is stored on the host, where only root can read it")
                     .orElse("");
         }
 

@@ -69,7 +69,7 @@ final class LoginDialog implements AutoCloseable {
         if (canAnswer()) {
             described.add("a password");
         }
-        return secret("password " + hop.user(), "Password for " + hop + ": ");
+        return secret("password " + hop.user(), "SSH password for " + hop + ": ");
     }
 
     Optional<char[]> passphrase(String file) throws InterruptedException {

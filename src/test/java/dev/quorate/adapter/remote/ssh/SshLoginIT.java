@@ -161,7 +161,7 @@ class SshLoginIT {
         assertThat(comesIn(operator, first)).isTrue();
         assertThat(comesIn(guest(third).named("third"))).isTrue();
 
-        String question = "Password for first (" + first.user().orElseThrow() + "@" + server.knownAs() + "): ";
+        String question = "SSH password for first (" + first.user().orElseThrow() + "@" + server.knownAs() + "): ";
         assertThat(operator.asked()).containsExactly(question, AGAIN + question);
     }
 

@@ -80,7 +80,7 @@ class HostsE2E {
     void bringsAKeyToAllHostsForOnePasswordTypedUnseen() throws Exception {
         try (TerminalDriver terminal = quorate("host", "copy-key")) {
             terminal.await("Continue?");
-            terminal.enter("yes").await("Password for");
+            terminal.enter("yes").await("SSH password for");
             terminal.enter(TestHosts.password("guest")).await("added");
             assertThat(terminal.awaitExit()).isZero();
             assertThat(terminal.transcript()).doesNotContain(TestHosts.password("guest"));
@@ -108,7 +108,7 @@ class HostsE2E {
                 "-c",
                 "rm ~guest/.ssh/authorized_keys; install -m 644 /dev/null ~guest/.ssh/authorized_keys");
         try (TerminalDriver terminal = quorate("host", "copy-key", "--yes")) {
-            terminal.await("Password for");
+            terminal.await("SSH password for");
             terminal.enter(TestHosts.password("guest"));
             terminal.await("2 of 3 hosts failed");
             assertThat(terminal.awaitExit()).isOne();
@@ -122,7 +122,7 @@ class HostsE2E {
             hosts.run("etcd3", "sh", "-c", "chown -R guest: ~guest/.ssh");
         }
         try (TerminalDriver terminal = quorate("host", "copy-key", "--yes")) {
-            terminal.await("Password for");
+            terminal.await("SSH password for");
             terminal.enter(TestHosts.password("guest")).await("added");
             assertThat(terminal.awaitExit()).isZero();
         }
@@ -169,11 +169,11 @@ class HostsE2E {
                         .formatted(hosts.address("etcd1")));
 
         try (TerminalDriver terminal = console()) {
-            terminal.enter("host facts --file " + file).await("Password for etcd1");
+            terminal.enter("host facts --file " + file).await("SSH password for etcd1");
             terminal.enter(TestHosts.password("ops")).await("debian 12");
             terminal.enter("cluster plan --file " + file);
             terminal.await("do not run as root on this host");
-            assertThat(terminal.transcript().split("Password for", -1)).hasSize(2);
+            assertThat(terminal.transcript().split("SSH password for", -1)).hasSize(2);
         }
     }
 
