@@ -9,6 +9,7 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.diagnosis.evidence.KubeadmNodes;
 import dev.quorate.diagnosis.evidence.MemberCondition;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.PeerLink;
 import dev.quorate.diagnosis.evidence.RestorableSnapshot;
 import dev.quorate.diagnosis.evidence.RosterRow;
@@ -21,6 +22,7 @@ import dev.quorate.model.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ final class Explanations {
     private static final int MAX_SETTINGS = 5;
 
     private static final List<Function<ClusterEvidence, List<Cause>>> ALL = List.of(
+            Explanations::sharedNames,
             Explanations::misplaced,
             RunDetectors::causes,
             Explanations::reinstalled,
@@ -55,6 +58,27 @@ final class Explanations {
         return Stream.concat(
                         ALL.stream().flatMap(each -> each.apply(evidence).stream()),
                         CheckTable.warnings(evidence, sound).stream())
+                .toList();
+    }
+
+    /** etcd's own error does not mention it. Members that serve show their names in the member list: see {@link NameDetector}. */
+    private static List<Cause> sharedNames(ClusterEvidence evidence) {
+        Map<String, List<String>> members = new TreeMap<>();
+        for (MemberEvidence member : evidence.members()) {
+            evidence.settings()
+                    .effective(member.name(), Setting.NAME)
+                    .map(SettingEntry::value)
+                    .filter(NodeSpec::isValidName)
+                    .ifPresent(name -> members.computeIfAbsent(name, _ -> new ArrayList<>())
+                            .add(member.name()));
+        }
+        return members.entrySet().stream()
+                .filter(same -> same.getValue().size() > 1
+                        && !evidence.names(MemberCondition.SERVES).containsAll(same.getValue()))
+                .map(same -> Cause.fact(
+                        Cause.Kind.SETTING,
+                        "the settings of %s have the same name, %s; each member needs its own"
+                                .formatted(String.join(", ", same.getValue()), same.getKey())))
                 .toList();
     }
 

@@ -181,8 +181,16 @@ final class PeerDetectors {
         return Problem.ifAny(causes, Repair.of(Action.WAIT_FOR_CONNECTIONS, hosts));
     }
 
-    /** The others also lose a member whenever it restarts, so its own log must agree if it can be read. */
+    /**
+     * The others also lose a member whenever it restarts, so its own log must agree if it can be read. While a member has wrong data,
+     * etcd itself closes connections, also those of sound members.
+     */
     static Optional<Problem> unstableLinks(ClusterEvidence evidence) {
+        if (evidence.members().stream()
+                .anyMatch(member ->
+                        member.hasCopiedData() || evidence.conditionOf(member).needsData())) {
+            return Optional.empty();
+        }
         List<String> names = evidence.names(member -> comesAndGoes(evidence, member));
         return Problem.ifAny(
                 names.stream()
@@ -199,7 +207,6 @@ final class PeerDetectors {
     }
 
     private static boolean comesAndGoes(ClusterEvidence evidence, MemberEvidence member) {
-
         String id = member.state().map(state -> state.member().hexId()).orElse("");
         List<RecentErrors> others = evidence.members().stream()
                 .filter(other -> !other.name().equals(member.name()))

@@ -30,9 +30,11 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.Metrics;
 import dev.quorate.session.health.MetricsPeriod;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -156,6 +158,30 @@ class ServingFaultsTest {
                 .contains("member update etcd1");
     }
 
+    @Test
+    void aNameThatSeveralHostsHaveIsStated() {
+        var stopped = new BrokenCluster().serving().serving().stopped(2, 10);
+
+        assertThat(named(stopped, "a", "b", "b").reasons())
+                .contains("the settings of etcd2, etcd3 have the same name, b; each member needs its own");
+        assertThat(named(stopped, "a", "b", "c").reasons()).noneMatch(reason -> reason.contains("same name"));
+        assertThat(named(stopped, "$(POD)", "$(POD)", "$(POD)").reasons())
+                .noneMatch(reason -> reason.contains("same name"));
+    }
+
+    private static Diagnosis named(BrokenCluster cluster, String... names) {
+        List<ObservedSettings> members = IntStream.range(0, names.length)
+                .mapToObj(index -> new ObservedSettings(
+                        "etcd" + (index + 1),
+                        new EtcdVersion(3, 5, 30),
+                        List.of(SettingEntry.inEffect("name", "flag", names[index])),
+                        ObservedSettings.Coverage.OPTIONS,
+                        ""))
+                .toList();
+        return DiagnosisRules.assess(cluster.evidence().with(new SettingComparison(members, Map.of())))
+                .diagnosis();
+    }
+
     private static Diagnosis ofThird(BrokenCluster cluster, String peerUrl) {
         var member = new ObservedSettings(
                 "etcd3",
@@ -178,6 +204,34 @@ class ServingFaultsTest {
 
         assertThat(cluster.diagnosis().condition()).isEqualTo(ClusterCondition.AT_RISK);
         assertThat(cluster.diagnosis().reasons()).singleElement().asString().contains("3 times", "panic: c");
+    }
+
+    /** Two processes with one member ID take each other's connections to the third member. */
+    @Test
+    void theNetworkIsNotBlamedForConnectionsThatWrongDataHasBroken() {
+        var copy = StartRulesTest.blocked(
+                MemberFixtures.data(2, 9, Optional.empty()),
+                SampleFacts.of(HostFact.Kind.COPIED_DATA, "/data has the data of etcd1", ""));
+
+        assertThat(losingTheSecond(cluster).next()).contains("repair the host's network link");
+        assertThat(losingTheSecond(new BrokenCluster().serving().serving().stopped(copy))
+                        .next())
+                .isEqualTo("recover member etcd3 prod");
+        assertThat(losingTheSecond(new BrokenCluster().serving().serving().foreign())
+                        .next())
+                .doesNotContain("network");
+    }
+
+    private static Diagnosis losingTheSecond(BrokenCluster members) {
+        members.runs = new RunEvidence(
+                RunReports.NONE,
+                Optional.empty(),
+                Map.of("etcd1", regaining("2"), "etcd2", regaining("1"), "etcd3", regaining("2")));
+        return members.diagnosis();
+    }
+
+    private static RecentErrors regaining(String peer) {
+        return new RecentErrors(List.of(), 0, new RecurringFaults(List.of(), Collections.nCopies(5, peer)));
     }
 
     @ParameterizedTest
