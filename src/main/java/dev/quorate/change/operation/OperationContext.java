@@ -4,9 +4,11 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adoption.CheckAuthority;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.change.step.member.AwaitHealthy;
 import dev.quorate.cluster.home.AppliedJournal;
@@ -45,6 +47,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -84,6 +87,35 @@ public record OperationContext(
     /** The same cluster with {@code members} as the only ones to work on. */
     public OperationContext only(List<NodeLayout> members) {
         return new OperationContext(cluster, all, members, hosts, tools, saved, timestamp);
+    }
+
+    /**
+     * The same cluster without the hosts that were reinstalled or cleared, for updates that follow the change of another member.
+     * Such a host lacks the directories and the user for those files. It gets them all when its own member is replaced.
+     */
+    public OperationContext withoutBareHosts() {
+        if (!MemberOwner.of(spec()).allows(OwnerTask.CREATE)) {
+            return this;
+        }
+        try {
+            List<Boolean> bare = ParallelWork.onHosts(reached, OperationContext::isBare);
+            return only(IntStream.range(0, reached.size())
+                    .filter(each -> !bare.get(each))
+                    .mapToObj(reached::get)
+                    .toList());
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        }
+    }
+
+    private static boolean isBare(NodeLayout member) throws InterruptedException {
+        try {
+            return !member.node().status().alive()
+                    && !member.host().files().exists(member.spec().service().file());
+        } catch (OperatorException e) {
+            Tolerated.failure("look for the service of " + member.name(), e);
+            return false;
+        }
     }
 
     /** The same hosts, with {@code change} made to the cluster file. */

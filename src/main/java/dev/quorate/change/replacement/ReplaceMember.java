@@ -175,8 +175,8 @@ public record ReplaceMember(
                 .filter(other -> !other.member().equals(member))
                 .toList());
         HostPreparation preparation = new HostPreparation(joining, stages);
-        List<Stage> install = cluster.inspectedTogether(
-                Stage.sequence(preparation.onHostsForRepair(), List.of(stages.installTools()), update(staying)));
+        List<Stage> install = cluster.inspectedTogether(Stage.sequence(
+                preparation.onHostsForRepair(), List.of(stages.installTools()), update(staying.withoutBareHosts())));
         Step rejoin = checkRejoin(cluster, !isolation.isEmpty(), ownWrites);
         return Stage.sequence(
                 cluster.inspectedTogether(Stage.sequence(

@@ -79,7 +79,7 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
         UnaryOperator<ClusterText> without = text -> text.withoutMember(member.name());
         OperationContext smaller = cluster.with(without);
         OperationContext staying = smaller.only(smaller.current());
-        ClusterStages stages = new ClusterStages(staying, options);
+        ClusterStages stages = new ClusterStages(staying.withoutBareHosts(), options);
         boolean reissues = sharesNames(cluster.spec())
                 && !staying.keepsCertificates()
                 && cluster.pki().hasAuthority()
