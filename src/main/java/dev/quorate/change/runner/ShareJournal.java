@@ -25,7 +25,9 @@ public record ShareJournal(String name) implements ClusterOperation {
         }
         var operation = new ShareJournal(invocation.command().words());
         try {
-            operations.run(RunRequest.of(invocation, cluster, operation).reportingTo(PlanListener.NONE));
+            // The command may have changed the applied settings since it read them, and must not begin again for that.
+            operations.run(
+                    RunRequest.of(invocation, cluster.withoutDraft(), operation).reportingTo(PlanListener.NONE));
         } catch (OperatorException e) {
             invocation.note("the shared record on the hosts will be updated with the next change: "
                     + e.failure().what());

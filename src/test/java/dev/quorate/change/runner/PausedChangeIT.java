@@ -3,13 +3,18 @@ package dev.quorate.change.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
+import dev.quorate.cluster.home.AppliedJournal;
+import dev.quorate.cluster.home.AppliedSettings;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -76,6 +81,23 @@ class PausedChangeIT {
         assertNothingToResume();
         assertThat(new Program(first).runCommand(RESTART + " --dry-run --debug").output())
                 .contains("record restart on lab", restarted(aborted).getFirst());
+    }
+
+    /** The abort itself changes the applied settings, by dropping a target that no member has got. */
+    @Test
+    void anAbortAfterAnotherProcessDoesNotBeginAgain() throws IOException {
+        restart(() -> new Program(first).runCommand("cluster pause lab"));
+        ClusterDirectory directory = cluster.known().clusterDirectory();
+        new AppliedJournal(directory)
+                .setTarget(Optional.of(
+                        Files.readString(directory.file()).replaceAll("(election-timeout\\W+)500", "$1600")));
+        Files.setLastModifiedTime(directory.directory().resolve("lock"), FileTime.fromMillis(0));
+
+        Program.Result aborted = new Program(first).commandSucceeds("cluster abort lab");
+
+        assertThat(aborted.errorText()).contains("is abandoned");
+        assertThat(AppliedSettings.read(directory).isUniform()).isTrue();
+        assertNothingToResume();
     }
 
     @Test

@@ -28,7 +28,7 @@ class UnfinishedChangesIT {
     @Tag("long")
     @TestFactory
     Stream<DynamicTest> manySeeds() {
-        return seeds.tests(SeedList.drawn(getClass(), 40, 3, 8, 28, 32, 168, 516988, 523004, 719828, 889675));
+        return seeds.tests(SeedList.drawn(getClass(), 40, 3, 8, 28, 32, 168, 516988, 523004, 683308, 719828, 889675));
     }
 
     @Tag("long")
