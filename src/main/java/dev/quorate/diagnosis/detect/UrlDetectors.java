@@ -180,7 +180,7 @@ final class UrlDetectors {
     private static List<Cause> wrongClientUrls(ClusterEvidence evidence) {
         List<String> corrected = RosterRow.misplaced(evidence);
         return evidence.state().filter(state -> state.quorum() && evidence.examined()).stream()
-                .flatMap(state -> state.members().stream())
+                .flatMap(state -> state.members().stream().filter(member -> !state.isOverwritten(member)))
                 .filter(member -> !corrected.contains(member.name()))
                 .filter(member -> !MemberEvidence.names(evidence.members(MemberCondition::needsData))
                         .contains(member.name()))

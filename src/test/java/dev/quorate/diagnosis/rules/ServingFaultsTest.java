@@ -243,6 +243,16 @@ class ServingFaultsTest {
     }
 
     @Test
+    void theClientUrlThatACopyHasAnnouncedIsNotBlamedOnTheOriginal() {
+        var overwritten = new BrokenCluster().serving().serving().stopped(2, 9).withFirstNameOverwritten();
+
+        assertThat(with(overwritten, "listen-client-urls", "https://10.0.0.1:2379")
+                        .reasons())
+                .isNotEmpty()
+                .noneMatch(reason -> reason.contains("it advertises"));
+    }
+
+    @Test
     void aMemberWhoseFilesCouldNotBeCheckedIsNotCalledHealthy() {
         assertThat(with(cluster, "name", "etcd1", SampleFacts.of(HostFact.Kind.FILES_UNKNOWN, "timed out"))
                         .condition())
