@@ -20,9 +20,10 @@ import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,22 +64,22 @@ final class Explanations {
 
     /** etcd's own error does not mention it. Members that serve show their names in the member list: see {@link NameDetector}. */
     private static List<Cause> sharedNames(ClusterEvidence evidence) {
-        Map<String, List<String>> members = new TreeMap<>();
+        Map<String, String> names = new LinkedHashMap<>();
         for (MemberEvidence member : evidence.members()) {
             evidence.settings()
                     .effective(member.name(), Setting.NAME)
                     .map(SettingEntry::value)
                     .filter(NodeSpec::isValidName)
-                    .ifPresent(name -> members.computeIfAbsent(name, _ -> new ArrayList<>())
-                            .add(member.name()));
+                    .ifPresent(name -> names.put(member.name(), name));
         }
-        return members.entrySet().stream()
-                .filter(same -> same.getValue().size() > 1
-                        && !evidence.names(MemberCondition.SERVES).containsAll(same.getValue()))
-                .map(same -> Cause.fact(
+        List<String> serving = evidence.names(MemberCondition.SERVES);
+        return names.entrySet().stream()
+                .filter(own ->
+                        !serving.contains(own.getKey()) && Collections.frequency(names.values(), own.getValue()) > 1)
+                .map(own -> Cause.fact(
                         Cause.Kind.SETTING,
-                        "the settings of %s have the same name, %s; each member needs its own"
-                                .formatted(String.join(", ", same.getValue()), same.getKey())))
+                        own.getKey(),
+                        "its name, %s, is also that of another member".formatted(own.getValue())))
                 .toList();
     }
 

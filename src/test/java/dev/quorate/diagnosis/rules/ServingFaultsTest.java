@@ -163,10 +163,10 @@ class ServingFaultsTest {
         var stopped = new BrokenCluster().serving().serving().stopped(2, 10);
 
         assertThat(named(stopped, "a", "b", "b").reasons())
-                .contains("the settings of etcd2, etcd3 have the same name, b; each member needs its own");
-        assertThat(named(stopped, "a", "b", "c").reasons()).noneMatch(reason -> reason.contains("same name"));
+                .contains("etcd3: its name, b, is also that of another member");
+        assertThat(named(stopped, "a", "b", "c").reasons()).noneMatch(reason -> reason.contains("its name"));
         assertThat(named(stopped, "$(POD)", "$(POD)", "$(POD)").reasons())
-                .noneMatch(reason -> reason.contains("same name"));
+                .noneMatch(reason -> reason.contains("its name"));
     }
 
     private static Diagnosis named(BrokenCluster cluster, String... names) {
