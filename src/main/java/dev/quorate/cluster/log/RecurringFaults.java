@@ -1,8 +1,12 @@
 package dev.quorate.cluster.log;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -42,11 +46,21 @@ public record RecurringFaults(List<String> crashes, List<String> returned) {
         return new RecurringFaults(crashes(recent), returned);
     }
 
+    /** etcd opens a stream several times while members start together, so the lines of one second count once for each peer. */
     private static List<String> peers(Pattern pattern, List<String> run) {
-        return run.stream()
-                .flatMap(line -> pattern.matcher(line).results())
-                .map(found -> found.group(1))
-                .toList();
+        List<String> peers = new ArrayList<>();
+        Set<String> counted = new HashSet<>();
+        for (String line : run) {
+            Matcher found = pattern.matcher(line);
+            if (found.find()) {
+                Optional<Instant> time = LogLine.of(line).time();
+                if (time.isEmpty()
+                        || counted.add(found.group(1) + " " + time.get().getEpochSecond())) {
+                    peers.add(found.group(1));
+                }
+            }
+        }
+        return peers;
     }
 
     /** A member that is restarted automatically looks well between its crashes. A stop by a person begins a new count. */

@@ -230,4 +230,20 @@ class RecentErrorsTest {
                     .isEmpty();
         }
     }
+
+    /** etcd opens a stream several times while members start together. */
+    @Test
+    void streamsThatAreOpenedAtOneMomentCountOnce() {
+        String line =
+                "{\"level\":\"info\",\"ts\":\"2027-01-08T14:54:%sZ\",\"msg\":\"established TCP streaming connection with remote peer\",\"stream-writer-type\":\"stream Message\",\"remote-peer-id\":\"ab12\"}";
+        List<String> burst = List.of("34.955", "34.963", "34.964", "35.001", "35.019");
+        List<String> spread = List.of("10.955", "20.963", "30.964", "40.001");
+
+        assertThat(RecurringFaults.in(burst.stream().map(line::formatted).toList())
+                        .returned())
+                .isEmpty();
+        assertThat(RecurringFaults.in(spread.stream().map(line::formatted).toList())
+                        .keepsLosing("ab12"))
+                .isTrue();
+    }
 }
