@@ -113,7 +113,7 @@ public record OperationContext(
             return !member.node().status().alive()
                     && !member.host().files().exists(member.spec().service().file());
         } catch (OperatorException e) {
-            Tolerated.failure("look for the service of " + member.name(), e);
+            Tolerated.failure("check the service of " + member.name(), e);
             return false;
         }
     }

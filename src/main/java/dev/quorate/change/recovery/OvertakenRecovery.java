@@ -70,7 +70,7 @@ public final class OvertakenRecovery {
         return hasNewData
                 ? "the interrupted '%s' is no longer needed, because all members have its data; restart the clients, because they may have seen writes that were lost"
                         .formatted(line)
-                : "warning: the interrupted '%s' did not take effect, and the members serve other data; if you still want its data, run it again"
+                : "warning: the interrupted '%s' did not take effect, and the members serve other data; its data can be restored only by a new recovery"
                         .formatted(line);
     }
 }
