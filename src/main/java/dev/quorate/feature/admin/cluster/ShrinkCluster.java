@@ -91,7 +91,7 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
                 leaving.leavingTheHost(record(cluster.cluster()).orElseThrow()),
                 reissues
                         ? Stage.sequence(
-                                List.of(stages.issueCertificates()),
+                                List.of(stages.issueCertificates(), stages.prepareCertificateDirectories()),
                                 ReplaceCertificates.inTurn(staying, stages.distributeCertificates()),
                                 List.of(stages.recordInstallations()))
                         : List.of(),
