@@ -75,7 +75,7 @@ record Corrections(List<Roster.Row> rows, Function<NodeSpec, Host> hosts) {
     private boolean isForwarded(FoundPort port) throws InterruptedException {
         FoundUrl url = port.advertised();
         HostAdopter.Installed etcd = port.row().etcd();
-        if (!port.mayBeForwarded() || url.loopback() || url.everywhere()) {
+        if (!port.mayBeForwarded(others(port)) || url.loopback() || url.everywhere()) {
             return false;
         }
         URI socket = URI.create(url.at(url.isAddress() ? url.host() : "0.0.0.0").text());

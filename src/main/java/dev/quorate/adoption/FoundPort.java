@@ -145,9 +145,10 @@ record FoundPort(Kind kind, Roster.Row row) {
                 .filter(_ -> ownAddress().isPresent());
     }
 
-    /** Whether only its port or scheme is unusual, so that a proxy may serve the advertised URL. */
-    boolean mayBeForwarded() {
+    /** Whether a proxy may serve the advertised URL: neither its own etcd nor that of another member listens there. */
+    boolean mayBeForwarded(List<FoundPort> others) {
         return listening().stream().allMatch(this::canListen)
+                && others.stream().noneMatch(other -> other.isOwn(advertised()) && other.listensAt(advertised()))
                 && !member().urls(kind.advertise).isEmpty()
                 && listed().stream().allMatch(advertised()::mayBe)
                 && !listensAt(advertised());

@@ -140,6 +140,15 @@ class RosterTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"2379, false", "4001, true"})
+    void theClientPortOfAnotherMemberIsNoProxy(int advertised, boolean proxy) {
+        FoundPort port = port(FoundPort.Kind.CLIENTS, 1, "http://127.0.0.1:2379", "http://10.0.0.2:" + advertised);
+
+        assertThat(port.mayBeForwarded(List.of(both(2, url(2), "http://10.0.0.2:2379"))))
+                .isEqualTo(proxy);
+    }
+
+    @ParameterizedTest
     @CsvSource({"No route to host, 10.0.0.1", "Connection refused, 10.0.0.99", "'', 10.0.0.99"})
     void aForeignAddressIsReplacedOnlyIfNothingHasIt(String error, String advertised) throws Exception {
         Roster.Row row = port(FoundPort.Kind.CLIENTS, 1, "http://10.0.0.1:2379", "http://10.0.0.99:2379")
