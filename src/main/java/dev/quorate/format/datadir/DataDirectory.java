@@ -239,9 +239,19 @@ public record DataDirectory(
                 .toList();
         return later.startable()
                 && later.clusterId() == clusterId()
-                && later.consistentIndex() > lastIndex()
+                && later.listsMembersAfter(this)
                 && members.stream().noneMatch(member -> member.id() == memberId())
                 && members.stream().anyMatch(member -> member.name().equals(name) || !member.started());
+    }
+
+    /** etcd 3.4 does not store the index of a change of the members, so there the number of removals must show it. */
+    private boolean listsMembersAfter(DataDirectory earlier) {
+        return consistentIndex() > earlier.lastIndex()
+                || (lastIndex() > earlier.lastIndex() && removals() >= Math.max(1, earlier.removals()));
+    }
+
+    private long removals() {
+        return database.map(found -> found.cluster().removed()).orElse(0L);
     }
 
     public long memberId() {

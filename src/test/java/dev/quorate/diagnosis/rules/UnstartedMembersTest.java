@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UnstartedMembersTest {
 
@@ -114,5 +116,21 @@ class UnstartedMembersTest {
                 .isTrue();
         assertThat(MemberFixtures.dataAt(9, 0, 3).orElseThrow().isReplacedIn(later, "etcd3"))
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 50, true", "0, 50, false", "1, 10, false"})
+    void aRemovalCountsAlthoughTheDatabaseDoesNotHaveItsIndex(long removed, long last, boolean replaced) {
+        List<Member> members = List.of(
+                new Member(1, "etcd1", List.of(), List.of(), false), new Member(9, "", List.of(), List.of(), false));
+        var cluster =
+                new StoredCluster(Optional.empty(), 5, 2, members, false, List.of(), Map.of(), List.of(), 0, removed);
+        var later = new DataDirectory(
+                MemberFixtures.log(MemberFixtures.CLUSTER, 2, last),
+                Optional.of(new MemberDatabase(4, Optional.empty(), 20_000, cluster)),
+                Optional.empty());
+
+        assertThat(MemberFixtures.dataAt(3, 4, 10).orElseThrow().isReplacedIn(later, "etcd3"))
+                .isEqualTo(replaced);
     }
 }
