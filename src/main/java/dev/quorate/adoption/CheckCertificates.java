@@ -65,13 +65,19 @@ public record CheckCertificates(NodeLayout layout, Clock clock, List<NodeLayout>
         if (faults.isEmpty()) {
             return StepState.done();
         }
-        // 'recover certificates' renews what a member has, and cannot set up a host.
         Hint remedy = layout.host().files().exists(layout.spec().certificates().directory())
                 ? remedy(layout.spec())
-                : Hint.fix("import %s, so that Quorate can issue its certificates, or put them on the host"
-                                .formatted(imports(layout.spec())))
-                        .plus("; then ", Hint.repeat("run this command again"));
+                : Hint.fix(forBareHost()).plus("; then ", Hint.repeat("run this command again"));
         return StepState.blocked(String.join("; ", faults), remedy);
+    }
+
+    /** {@code recover certificates} cannot set up a host, and an imported CA is used only for a member that joins or moves. */
+    private String forBareHost() {
+        return layout.joins() || layout.move().isPresent()
+                ? "import %s, so that Quorate can issue its certificates, or put them on the host"
+                        .formatted(imports(layout.spec()))
+                : "put its certificates on the host, or recover the cluster with --without %s and replace that member later"
+                        .formatted(layout.name());
     }
 
     private static String imports(ClusterSpec spec) {

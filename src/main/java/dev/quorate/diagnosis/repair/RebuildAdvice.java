@@ -214,7 +214,7 @@ public record RebuildAdvice(Repairs repairs, ClusterEvidence evidence) {
         Stream<String> blank = evidence.members().stream()
                 .filter(member -> new KubeadmNodes(evidence).joinsLater(member)
                         || (member.has(HostFact.Kind.RESET)
-                                && evidence.survivor().isPresent())
+                                && evidence.survivorAmong(evidence.members()).isPresent())
                         || evidence.site().runs().waitsForVolume(member))
                 .map(MemberEvidence::name);
         return without(Stream.concat(silent().stream(), blank).toList());

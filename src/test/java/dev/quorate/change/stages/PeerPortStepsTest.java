@@ -13,6 +13,8 @@ import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRevocations;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberSettings;
 import dev.quorate.testing.CertifiedMembers;
 import dev.quorate.testing.FakeHost;
 import java.math.BigInteger;
@@ -25,6 +27,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a peer port is told to refuse must never lock out a member. */
 class PeerPortStepsTest {
@@ -65,6 +69,18 @@ class PeerPortStepsTest {
                 .asString()
                 .contains("peer.crt lacks the name localhost");
         assertThat(new CertificatesInUse(members.getFirst()).obstacles(members)).hasSize(1);
+    }
+
+    /** An imported CA issues certificates only for a member that joins or moves. */
+    @ParameterizedTest
+    @CsvSource({"EXISTING, pki import", "NEW, --without etcd1"})
+    void aBareHostGetsAdviceThatHelps(MemberSettings.State state, String advice) throws Exception {
+        ClusterSpec spec = CertifiedMembers.spec("token: prod");
+        var bare = new NodeLayout(spec, spec.members().getFirst(), new FakeHost("etcd1"), state, true);
+
+        assertThat(new CheckCertificates(bare, Clock.systemUTC()).inspect())
+                .asString()
+                .contains(advice);
     }
 
     @Test

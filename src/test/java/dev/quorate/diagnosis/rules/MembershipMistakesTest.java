@@ -3,14 +3,18 @@ package dev.quorate.diagnosis.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.AdviceTarget;
 import dev.quorate.cluster.advice.Precondition;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceSubject;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.diagnosis.evidence.MemberInstallation;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
@@ -49,6 +53,32 @@ class MembershipMistakesTest {
         members.add(new MemberEvidence(last.name(), Optional.empty(), false, last.host(), "", last.findings()));
 
         assertThat(diagnose(all, all.subject(), members).next()).startsWith("cluster up");
+    }
+
+    @Test
+    void aBareHostIsLeftOutAlthoughOnlyAForeignMemberAnswers() {
+        MemberFindings none = MemberFixtures.findings(Optional.empty(), "", List.of());
+        var bare = new MemberFindings(
+                none.data(),
+                "",
+                List.of(),
+                none.certificates(),
+                new MemberInstallation(Optional.empty(), 0, List.of(HostFact.of("host-reset", "/etc/etcd"))),
+                Optional.empty(),
+                ExternalManagement.OWN);
+        Assessment found = new BrokenCluster()
+                .add(
+                        Optional.of(MemberFixtures.status(1)),
+                        Optional.of(MemberFixtures.host(State.RUNNING, 50_000_000_000L)),
+                        "",
+                        Optional.of(MemberFixtures.findings(MemberFixtures.dataAt(1, 6, 6), "", List.of())))
+                .in(new ExternalManagement(Optional.empty(), false, Optional.empty(), true, Optional.empty()))
+                .foreign()
+                .stopped(bare)
+                .assessment();
+
+        assertThat(found.diagnosis().advice().getFirst().command())
+                .isEqualTo("recover force-new-cluster prod --from etcd2 --without etcd3");
     }
 
     @Test

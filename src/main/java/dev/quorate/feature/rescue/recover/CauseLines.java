@@ -160,10 +160,20 @@ record CauseLines(Assessment assessment) {
                         .filter(_ -> assessment.diagnosis().condition() != ClusterCondition.LOCKED_OUT);
             case SILENT, UNSEEN -> Optional.of("it is not responding to this machine");
             case NO_LEADER -> Optional.of("it has no leader");
-            case FOREIGN -> Optional.of("it has the data of another cluster");
+            case FOREIGN -> Optional.of("it has the data of another cluster").filter(_ -> !isOnlyNewClusterServing());
             case NOT_LISTED -> Optional.of("it is not in the member list");
             case SERVES, REFUSES, EMPTY, DAMAGED, UNREADABLE, NOT_INSPECTED, HOST_SILENT -> Optional.empty();
         };
+    }
+
+    /** The data of the others is then foreign only to members that have begun again alone. */
+    private boolean isOnlyNewClusterServing() {
+        List<String> serving = assessment.evidence().names(MemberCondition.SERVES);
+        List<String> alone = assessment.diagnosis().causes().stream()
+                .filter(cause -> cause.kind() == Kind.STARTED_ALONE)
+                .map(Cause::member)
+                .toList();
+        return !serving.isEmpty() && alone.containsAll(serving);
     }
 
     /** In a cluster that has never run, a lack of data explains nothing. */
