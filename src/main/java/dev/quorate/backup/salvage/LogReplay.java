@@ -115,13 +115,18 @@ public record LogReplay(SalvageSource member, Path directory, SalvageTools tools
 
     /** Runs {@code etcd} alone on the data in {@code directory} until it has applied its log. */
     public static void applyLog(Host host, Path etcd, Path directory) throws InterruptedException {
-        host.run(APPLY.changes(etcd, directory, TIMEOUT.toSeconds()).within(TIMEOUT.plusMinutes(1)))
+        applyLog(host, etcd, directory, "member");
+    }
+
+    /** @param needed see {@code apply-log.sh} */
+    private static void applyLog(Host host, Path etcd, Path directory, String needed) throws InterruptedException {
+        host.run(APPLY.changes(etcd, directory, TIMEOUT.toSeconds(), needed).within(TIMEOUT.plusMinutes(1)))
                 .orThrow();
     }
 
     /** @param last the index of the last entry in the log of the copy */
     Result applyLog(long last) throws InterruptedException {
-        applyLog(member.host(), tools.etcd(directory), directory);
+        applyLog(member.host(), tools.etcd(directory), directory, "database");
         return new Result(DataDirectories.databaseIn(copy()), last);
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.change.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EtcdClient;
@@ -20,6 +21,7 @@ import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.up.ClusterUp;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
@@ -36,6 +38,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Duration;
@@ -234,6 +237,37 @@ class RecoveryIT {
             cluster.host("etcd2").services().stop("etcd");
             cluster.host("etcd1").services().kill("etcd");
             cluster.host("etcd1").files().delete(data(cluster, "etcd1"));
+
+            force(cluster, PlanListener.NONE);
+
+            assertThat(cluster.missing(List.of("kept"))).isEmpty();
+            assertThat(cluster.state().votes().healthy()).isEqualTo(2);
+        }
+    }
+
+    /** A leader has its own removal in its log. The database is an older one, so that the last key is only in the log. */
+    @ParameterizedTest
+    @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_7})
+    void continuesFromARemovedMemberIfNoOtherIsLeft(String version) throws Exception {
+        try (LocalCluster cluster = LocalCluster.of(directory, 2).running(version)) {
+            cluster.up();
+            MemberState leader = cluster.state().leader().orElseThrow();
+            String other = leader.name().equals("etcd1") ? "etcd2" : "etcd1";
+            Node removed = cluster.layout(leader.name()).node();
+            Path older = Files.copy(removed.database(), directory.resolve("older.db"));
+            try (EtcdClient client = cluster.connect()) {
+                client.keys().put(PutRequest.of(Bytes.of("kept"), Bytes.of("1")));
+                // etcd refuses a removal in its first seconds, and may exit before it answers.
+                assertThat(cluster.etcd().polling().until(() -> {
+                            catchThrowable(() ->
+                                    client.membership().remove(leader.member().id()));
+                            return !removed.status().alive();
+                        }))
+                        .isTrue();
+            }
+            Files.copy(older, removed.database(), StandardCopyOption.REPLACE_EXISTING);
+            cluster.host(other).services().kill("etcd");
+            cluster.host(other).files().delete(data(cluster, other));
 
             force(cluster, PlanListener.NONE);
 
