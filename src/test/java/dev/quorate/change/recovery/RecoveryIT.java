@@ -259,7 +259,7 @@ class RecoveryIT {
                 client.keys().put(PutRequest.of(Bytes.of("kept"), Bytes.of("1")));
                 // etcd refuses a removal in its first seconds, and may exit before it answers.
                 assertThat(cluster.etcd().polling().until(() -> {
-                            catchThrowable(() ->
+                            var _ = catchThrowable(() ->
                                     client.membership().remove(leader.member().id()));
                             return !removed.status().alive();
                         }))
