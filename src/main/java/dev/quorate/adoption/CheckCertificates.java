@@ -65,15 +65,18 @@ public record CheckCertificates(NodeLayout layout, Clock clock, List<NodeLayout>
         if (faults.isEmpty()) {
             return StepState.done();
         }
-        Hint remedy = layout.host().files().exists(layout.spec().certificates().directory())
+        Hint remedy = newAddress
+                        || layout.host()
+                                .files()
+                                .exists(layout.spec().certificates().directory())
                 ? remedy(layout.spec())
                 : Hint.fix(forBareHost()).plus("; then ", Hint.repeat("run this command again"));
         return StepState.blocked(String.join("; ", faults), remedy);
     }
 
-    /** {@code recover certificates} cannot set up a host, and an imported CA is used only for a member that joins or moves. */
+    /** {@code recover certificates} cannot set up the present host of a member, and an imported CA is used only for one that joins. */
     private String forBareHost() {
-        return layout.joins() || layout.move().isPresent()
+        return layout.joins()
                 ? "import %s, so that Quorate can issue its certificates, or put them on the host"
                         .formatted(imports(layout.spec()))
                 : "put its certificates on the host, or recover the cluster with --without %s and replace that member later"

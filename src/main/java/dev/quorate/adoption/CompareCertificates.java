@@ -31,8 +31,11 @@ import java.util.stream.Stream;
 /**
  * Compares the properties of an adopted member's certificates with the cluster file, since there is no CA here that could
  * sign new ones. Keys are not read, only their permissions.
+ *
+ * @param replaced whether the member is to join again. A replacement checks a new address itself.
  */
-public record CompareCertificates(NodeLayout layout, Clock clock, List<NodeLayout> peers) implements Step {
+public record CompareCertificates(NodeLayout layout, Clock clock, List<NodeLayout> peers, boolean replaced)
+        implements Step {
 
     private static final int OTHERS = 0007;
 
@@ -41,7 +44,7 @@ public record CompareCertificates(NodeLayout layout, Clock clock, List<NodeLayou
     }
 
     public CompareCertificates(NodeLayout layout, Clock clock) {
-        this(layout, clock, List.of());
+        this(layout, clock, List.of(), false);
     }
 
     @Override
@@ -58,7 +61,8 @@ public record CompareCertificates(NodeLayout layout, Clock clock, List<NodeLayou
         boolean arrives = layout.joins()
                 || layout.move().filter(move -> !move.formerHosts().isEmpty()).isPresent();
         if (arrives
-                && new CheckCertificates(layout, clock, peers, true).inspect() instanceof StepState.Blocked blocked) {
+                && new CheckCertificates(layout, clock, peers, !replaced).inspect()
+                        instanceof StepState.Blocked blocked) {
             return blocked;
         }
         ClusterCertificates certificates = new ClusterCertificates(layout.spec());

@@ -17,6 +17,7 @@ import dev.quorate.change.step.certificate.ImportAuthority;
 import dev.quorate.change.step.certificate.IssueCertificates;
 import dev.quorate.change.step.certificate.RecordInstallations;
 import dev.quorate.cluster.home.ClientSettings;
+import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
@@ -107,7 +108,12 @@ record CertificateSteps(
             return keep(layout, options.comparing() ? KeepCertificates.Demand.NONE : toApply);
         }
         return cluster.keepsCertificates()
-                ? new CompareCertificates(layout, cluster.tools().clock(), cluster.currentBut(layout.name()))
+                ? new CompareCertificates(
+                        layout,
+                        cluster.tools().clock(),
+                        cluster.currentBut(layout.name()),
+                        layout.joins()
+                                && JoinedMembers.of(cluster.clusterDirectory()).has(layout.name()))
                 : new DistributeCertificates(
                         files(layout),
                         this::awaited,
