@@ -25,7 +25,7 @@ distant_end() {
     if [[ -z ${distant_name:-} ]]; then return; fi
     distant_log_out
     # shellcheck disable=SC2153 # coproc sets it
-    kill "$LINK_PID" 2>/dev/null || true
+    kill "${LINK_PID:-}" 2>/dev/null || true
     ip netns delete "$distant_name" || true
     distant_name=
 }
