@@ -58,9 +58,7 @@ public record CompareCertificates(NodeLayout layout, Clock clock, List<NodeLayou
             return StepState.done(
                     "not compared, because the container's definition decides which certificates it uses");
         }
-        boolean arrives = layout.joins()
-                || layout.move().filter(move -> !move.formerHosts().isEmpty()).isPresent();
-        if (arrives
+        if (arrives()
                 && new CheckCertificates(layout, clock, peers, !replaced).inspect()
                         instanceof StepState.Blocked blocked) {
             return blocked;
@@ -93,6 +91,11 @@ public record CompareCertificates(NodeLayout layout, Clock clock, List<NodeLayou
         return faults.isEmpty()
                 ? StepState.done("the certificates match the cluster file", warnings(certificates))
                 : StepState.needed("the certificates differ from the cluster file", faults);
+    }
+
+    private boolean arrives() {
+        return layout.joins()
+                || layout.move().filter(move -> !move.formerHosts().isEmpty()).isPresent();
     }
 
     private void compareKey(Path file, List<String> faults, List<String> exposed) throws InterruptedException {
