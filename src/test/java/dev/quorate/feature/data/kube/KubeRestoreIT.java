@@ -292,9 +292,9 @@ class KubeRestoreIT {
 
         var restore = CompletableFuture.supplyAsync(
                 () -> program().runCommand("kube restore -n shop --yes --controllers-restarted"));
-        Waits.await("the objects")
+        Waits.await("the namespace, which is written last")
                 .ignoreException(NoSuchElementException.class)
-                .until(() -> get("secrets/shop/db").version() == 1);
+                .until(() -> get("namespaces/shop").version() == 1);
         delete("secrets/shop/db");
         delete("limitranges/shop/limits");
         put("limitranges/shop/limits", "k8s:enc:aescbc:v1:key1:another");
