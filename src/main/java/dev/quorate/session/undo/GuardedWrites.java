@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * Writes changes in transactions of many keys. A transaction succeeds only if all its keys are still in the state
@@ -45,14 +46,16 @@ final class GuardedWrites {
 
     private final Keys keys;
     private final UndoJournal.Entry journal;
+    private final BiConsumer<Bytes, Long> onWritten;
     private final List<KeyChange> batch = new ArrayList<>();
     private final List<Bytes> refused = new ArrayList<>();
     private int bytes;
     private long oldBytes;
     private long written;
-    private long revision;
 
-    GuardedWrites(Keys keys, UndoJournal.Entry journal) {
+    /** @param onWritten gets each changed key with the revision of that change */
+    GuardedWrites(Keys keys, UndoJournal.Entry journal, BiConsumer<Bytes, Long> onWritten) {
+        this.onWritten = onWritten;
         this.keys = keys;
         this.journal = journal;
     }
@@ -106,7 +109,8 @@ final class GuardedWrites {
                     left.stream().map(GuardedWrites::inspect).toList()));
             if (answer.succeeded()) {
                 written += left.size();
-                revision = answer.header().revision();
+                left.forEach(
+                        change -> onWritten.accept(change.key(), answer.header().revision()));
                 journal.add(answer.header(), range(left));
                 return;
             }
@@ -173,10 +177,5 @@ final class GuardedWrites {
     /** The keys that somebody else had changed. */
     List<Bytes> refused() {
         return refused;
-    }
-
-    /** Of the last transaction that has succeeded. */
-    long revision() {
-        return revision;
     }
 }

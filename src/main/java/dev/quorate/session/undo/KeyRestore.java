@@ -19,10 +19,12 @@ import dev.quorate.kernel.output.View;
 import dev.quorate.model.application.PatroniSystemId;
 import dev.quorate.session.Connections;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
@@ -93,7 +95,7 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
             return;
         }
         new Confirmation(invocation).of(new Risk.Disruption(preview.summary("will be")));
-        GuardedWrites writes = write(invocation, target -> {
+        GuardedWrites writes = write(invocation, (_, _) -> {}, target -> {
             preview.largest().ifPresent(target::requireAccepted);
             each(changes, change -> leases.applyTo(change).ifPresent(target::add));
         });
@@ -102,15 +104,14 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
     }
 
     /**
-     * @param refused the keys that were not written, because somebody changed them in the meantime
-     * @param revision of the last write
+     * Makes changes in their order, for a caller that has shown them and asked.
+     *
+     * @return the revision of each key that was written; the others were changed by somebody else in the meantime
      */
-    public record Written(Set<Bytes> refused, long revision) {}
-
-    /** Makes changes in their order, for a caller that has shown them and asked. */
-    public Written write(Invocation invocation, List<KeyChange> changes) {
-        GuardedWrites writes = write(invocation, target -> changes.forEach(target::add));
-        return new Written(Set.copyOf(writes.refused()), writes.revision());
+    public Map<Bytes, Long> write(Invocation invocation, List<KeyChange> changes) {
+        Map<Bytes, Long> revisions = new HashMap<>();
+        write(invocation, revisions::put, target -> changes.forEach(target::add));
+        return revisions;
     }
 
     private static void each(List<KeyChanges.Source> changes, Consumer<KeyChange> consumer) {
@@ -130,8 +131,9 @@ public record KeyRestore(Connections connections, UndoJournal journal, Hint toCo
         }
     }
 
-    private GuardedWrites write(Invocation invocation, Consumer<GuardedWrites> changes) {
-        GuardedWrites writes = new GuardedWrites(connections.client().keys(), journal.begin());
+    private GuardedWrites write(
+            Invocation invocation, BiConsumer<Bytes, Long> onWritten, Consumer<GuardedWrites> changes) {
+        GuardedWrites writes = new GuardedWrites(connections.client().keys(), journal.begin(), onWritten);
         try {
             changes.accept(writes);
             writes.flush();

@@ -1,5 +1,6 @@
 package dev.quorate.feature.data.kube;
 
+import dev.quorate.adapter.etcd.Bytes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,9 +21,10 @@ record LostObjects(List<StoredObject> replaced, List<StoredObject> gone) {
 
     /**
      * @param restored also has the objects that a controller was quicker to create
-     * @param revision of the last write of the restore
+     * @param revisions at which the keys were written; the UID of an encrypted object cannot be compared
      */
-    static LostObjects among(List<StoredObject> written, OwnerGraph restored, long revision, KubeRegistry now) {
+    static LostObjects among(
+            List<StoredObject> written, OwnerGraph restored, Map<Bytes, Long> revisions, KubeRegistry now) {
         Map<String, StoredObject> present = new HashMap<>();
         written.stream()
                 .map(object -> object.name().namespace().isEmpty()
@@ -34,6 +36,7 @@ record LostObjects(List<StoredObject> replaced, List<StoredObject> gone) {
         List<StoredObject> lost = new ArrayList<>();
         for (StoredObject object : written) {
             StoredObject found = present.get(object.path());
+            long revision = revisions.getOrDefault(object.stored().key(), 0L);
             if (found != null && found.stored().createRevision() <= revision && !hasOtherUid(found, object)) {
                 present.remove(object.path());
             } else {

@@ -1,5 +1,6 @@
 package dev.quorate.feature.data.kube;
 
+import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.feature.SharedServices;
@@ -82,18 +83,17 @@ record ObjectWriter(
         List<StoredObject> objects = writes.stream().map(Entry::earlier).toList();
         var graph = new OwnerGraph(objects);
         List<KeyChange> changes = inOrder(writes, graph);
-        KeyRestore.Written result = switch (reset) {
+        Map<Bytes, Long> revisions = switch (reset) {
             case CollectorReset.WithoutKubernetes _ -> keys.write(invocation, changes);
             case CollectorReset.ByPause(ControllerPause pause) -> writeDuring(pause, changes);
             case CollectorReset.ByLease _ -> writeAfterLease(changes);
             case CollectorReset.ByOperator _, CollectorReset.Restarted _ -> writeAfterRestart(changes);
         };
         Predicate<StoredObject> skipped =
-                object -> result.refused().contains(object.stored().key());
+                object -> !revisions.containsKey(object.stored().key());
         return new Outcome(
                 writes.stream().filter(entry -> skipped.test(entry.earlier())).toList(),
-                LostObjects.among(
-                        objects.stream().filter(skipped.negate()).toList(), graph, result.revision(), newest()));
+                LostObjects.among(objects.stream().filter(skipped.negate()).toList(), graph, revisions, newest()));
     }
 
     /** A namespace that is being deleted comes first, because that stops the deletion. */
@@ -107,29 +107,29 @@ record ObjectWriter(
         return order.stream().map(object -> changes.get(object.path())).toList();
     }
 
-    private KeyRestore.Written writeDuring(ControllerPause pause, List<KeyChange> changes) throws Exception {
-        KeyRestore.Written result = pause.during(() -> keys.write(invocation, changes));
+    private Map<Bytes, Long> writeDuring(ControllerPause pause, List<KeyChange> changes) throws Exception {
+        Map<Bytes, Long> revisions = pause.during(() -> keys.write(invocation, changes));
         pause.awaitStarted();
         awaitControllers(true);
-        return result;
+        return revisions;
     }
 
-    private KeyRestore.Written writeAfterLease(List<KeyChange> changes) throws InterruptedException {
+    private Map<Bytes, Long> writeAfterLease(List<KeyChange> changes) throws InterruptedException {
         finishEarlier();
         invocation.note("waiting for the garbage collector");
         if (!collector.forgetOwners()) {
             throw CollectorReset.refusal("it has not deleted the temporary Lease, or you may not create that Lease");
         }
-        KeyRestore.Written result = keys.write(invocation, changes);
+        Map<Bytes, Long> revisions = keys.write(invocation, changes);
         awaitControllers(true);
-        return result;
+        return revisions;
     }
 
-    private KeyRestore.Written writeAfterRestart(List<KeyChange> changes) throws InterruptedException {
+    private Map<Bytes, Long> writeAfterRestart(List<KeyChange> changes) throws InterruptedException {
         finishEarlier();
-        KeyRestore.Written result = keys.write(invocation, changes);
+        Map<Bytes, Long> revisions = keys.write(invocation, changes);
         awaitControllers(false);
-        return result;
+        return revisions;
     }
 
     private void awaitControllers(boolean collectorRuns) throws InterruptedException {

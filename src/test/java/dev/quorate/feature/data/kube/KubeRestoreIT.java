@@ -17,6 +17,7 @@ import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.Shell;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -302,6 +303,24 @@ class KubeRestoreIT {
         assertThat(restore.get().status()).isOne();
         assertThat(restore.get().output()).endsWith("\n9 objects restored\n");
         assertThat(restore.get().error()).contains("deleted again: secrets/db", "deleted again: limitranges/limits");
+    }
+
+    @Test
+    void failsIfAnEncryptedObjectIsReplacedWhileOthersAreStillWritten() throws Exception {
+        put("namespaces/kube-system", KUBE_SYSTEM);
+        IntStream.range(0, 300).forEach(each -> put("secrets/shop/later" + each, "k8s:enc:aescbc:v1:key1:later"));
+        deleteShop();
+
+        var restore = CompletableFuture.supplyAsync(
+                () -> program().runCommand("kube restore -n shop --yes --controllers-restarted"));
+        Waits.await("the first encrypted object")
+                .pollInterval(Duration.ofMillis(5))
+                .ignoreException(NoSuchElementException.class)
+                .until(() -> get("limitranges/shop/limits").version() == 1);
+        delete("limitranges/shop/limits");
+        put("limitranges/shop/limits", "k8s:enc:aescbc:v1:key1:another");
+
+        assertThat(restore.get().error()).contains("deleted again: limitranges/limits");
     }
 
     @Test
