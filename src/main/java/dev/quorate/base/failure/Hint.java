@@ -67,6 +67,11 @@ public record Hint(List<Step> steps) {
         return plus(", then ", AGAIN);
     }
 
+    /** Without what {@link #thenRepeat} adds, for a caller that knows better how to continue. */
+    public Hint beforeRepeat() {
+        return only(step -> step.kind != Kind.REPEAT || !step.separator.endsWith(" then "));
+    }
+
     public boolean isEmpty() {
         return steps.isEmpty();
     }

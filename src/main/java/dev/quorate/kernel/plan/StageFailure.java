@@ -64,7 +64,7 @@ final class StageFailure {
             return own.only(step -> step.kind() != Hint.Kind.REPEAT).plus("; ", plan.afterLastingError());
         }
         return plan.stages().size() > 1 || own.isEmpty()
-                ? Hint.join("; then ", Stream.of(own, plan.toContinue()))
+                ? Hint.join("; then ", Stream.of(own.beforeRepeat(), plan.toContinue()))
                 : own;
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import java.time.Clock;
@@ -82,6 +83,20 @@ class PlanRunnerTest {
         assertThat(events).containsExactly("look a");
         assertThat(thrown.failure().what())
                 .isEqualTo("moving stones stopped: cannot set the stone on a: the stone is glued");
+        assertThat(thrown.failure().hint()).isEqualTo("call the mason; then push again to continue");
+    }
+
+    @Test
+    void saysOnlyOnceThatTheCommandMustBeRepeated() {
+        Plan plan = plan(
+                Stage.of(step(
+                        "a",
+                        StepState.blocked("glued", Hint.fix("call the mason").thenRepeat()))),
+                Stage.of(step("b", StepState.done())));
+
+        OperatorException thrown =
+                catchThrowableOfType(OperatorException.class, () -> runner.run(plan, PlanListener.NONE));
+
         assertThat(thrown.failure().hint()).isEqualTo("call the mason; then push again to continue");
     }
 
