@@ -71,8 +71,8 @@ record CheckInPlace(KnownCluster known, Node member, List<Node> nodes, int voter
 
     private StepState judge(Survivors left) {
         Optional<Survivor> own = left.found().stream()
-                .filter(each ->
-                        each.node().name().equals(member.name()) && each.data().startable())
+                .filter(each -> each.node().name().equals(member.name()))
+                .filter(each -> each.data().startable() && !each.data().isOfRemovedMember())
                 .findFirst();
         if (own.isEmpty()) {
             return StepState.blocked(

@@ -250,6 +250,14 @@ public record DataDirectory(
                 || (lastIndex() > earlier.lastIndex() && removals() >= Math.max(1, earlier.removals()));
     }
 
+    /** Whether its own database no longer lists it. etcd then cannot continue as this member, even with force-new-cluster. */
+    public boolean isOfRemovedMember() {
+        return removals() > 0
+                && database.stream()
+                        .flatMap(found -> found.cluster().members().stream())
+                        .noneMatch(member -> member.id() == memberId());
+    }
+
     private long removals() {
         return database.map(found -> found.cluster().removed()).orElse(0L);
     }

@@ -28,6 +28,7 @@ import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.testing.LocalCluster;
@@ -265,9 +266,13 @@ class RecoveryIT {
                         }))
                         .isTrue();
             }
-            Files.copy(older, removed.database(), StandardCopyOption.REPLACE_EXISTING);
             cluster.host(other).services().kill("etcd");
             cluster.host(other).files().delete(data(cluster, other));
+            assertThat(new CheckInPlace(cluster.known(), removed, List.of(removed), 2).inspect())
+                    .isInstanceOfSatisfying(
+                            StepState.Blocked.class,
+                            blocked -> assertThat(blocked.toString()).contains("without --in-place"));
+            Files.copy(older, removed.database(), StandardCopyOption.REPLACE_EXISTING);
 
             force(cluster, PlanListener.NONE);
 
