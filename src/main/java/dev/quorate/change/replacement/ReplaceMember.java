@@ -265,7 +265,6 @@ public record ReplaceMember(
     private List<Stage> update(OperationContext staying) {
         ClusterStages others = new ClusterStages(staying, options);
         return Stage.sequence(
-                List.of(others.prepareCertificateDirectories()),
                 ReplaceCertificates.inTurn(staying, others.updateCertificates()),
                 List.of(others.recordInstallations(), others.configureFirewalls(), others.writeProfiles()));
     }

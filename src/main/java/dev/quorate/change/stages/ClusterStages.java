@@ -193,22 +193,6 @@ public final class ClusterStages {
                         layout, layout.runtime().isolation().directories(layout)));
     }
 
-    /** Creates only the directories of certificates, for members that get new ones while another member is changed. */
-    public Stage prepareCertificateDirectories() {
-        return Stage.parallel(
-                        reached,
-                        layout -> UnlessAllocated.directories(
-                                layout,
-                                layout.runtime().isolation().directories(layout).stream()
-                                        .filter(directory -> directory
-                                                .path()
-                                                .startsWith(layout.spec()
-                                                        .certificates()
-                                                        .directory()))
-                                        .toList()))
-                .onlyIf(spec.tls().needsCertificates() && !cluster.keepsCertificates());
-    }
-
     public Stage distributeCertificates() {
         return Stage.parallel(members, MemberSteps::certificates)
                 .onlyIf(spec.tls().needsCertificates());

@@ -12,13 +12,16 @@ import dev.quorate.base.files.Sha256;
 import dev.quorate.change.step.host.AccessDifference;
 import dev.quorate.change.step.host.OperatorFiles;
 import dev.quorate.change.step.host.PresentFiles;
+import dev.quorate.change.step.host.UnlessAllocated;
 import dev.quorate.cluster.files.AdoptedFile;
+import dev.quorate.cluster.node.NodeDirectory;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OtherUsers;
 import dev.quorate.cluster.node.UnitCredentials;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.InformedStep;
+import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterCertificates;
@@ -306,12 +309,26 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
             }
             written.add(file.target());
         }
+        if (member.isPresent() && !written.stream().allMatch(present::exists)) {
+            prepareDirectories(member.get().layout(), written);
+        }
         host.files().writeAll(own);
         for (NodeFile file : keptWithWrongAccess(present)) {
             host.files().setAccess(file.target(), file.access());
         }
         member.ifPresent(certificates -> said.addAll(certificates.adviceAfter(written)));
         notes = List.copyOf(said);
+    }
+
+    /** Not every plan prepares the hosts first: a replacement also gives certificates to the members that stay. */
+    private static void prepareDirectories(NodeLayout layout, List<Path> files) throws InterruptedException {
+        List<NodeDirectory> parents = layout.runtime().isolation().directories(layout).stream()
+                .filter(directory -> files.stream().anyMatch(file -> file.startsWith(directory.path())))
+                .toList();
+        Step prepare = UnlessAllocated.directories(layout, parents);
+        if (prepare.inspect() instanceof StepState.Needed) {
+            prepare.apply();
+        }
     }
 
     @Override

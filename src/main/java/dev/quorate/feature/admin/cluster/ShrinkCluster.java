@@ -91,7 +91,7 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
                 leaving.leavingTheHost(record(cluster.cluster()).orElseThrow()),
                 reissues
                         ? Stage.sequence(
-                                List.of(stages.issueCertificates(), stages.prepareCertificateDirectories()),
+                                List.of(stages.issueCertificates()),
                                 ReplaceCertificates.inTurn(staying, stages.distributeCertificates()),
                                 List.of(stages.recordInstallations()))
                         : List.of(),
