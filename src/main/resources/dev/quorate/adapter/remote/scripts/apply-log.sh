@@ -46,5 +46,6 @@ if apply; then exit 0; fi
 if [ "$4" = database ] && was_removed; then
     if apply --backend-batch-limit=1 || was_removed; then exit 0; fi
 fi
+[ "$(date +%s)" -le "$limit" ] || echo "etcd did not apply its log within $3 seconds" >&2
 { grep '^panic: ' log || tail -n 3 log; } >&2
 exit 1
