@@ -114,7 +114,9 @@ public record ShortPlan(PlanHeading heading, PlanView plan) {
                 !step.is(StepDescription.Option.PROOF)
                         && stepsOf(row).anyMatch(Step::changes)
                         && stepsOf(row).noneMatch(each -> each.unwrapped() instanceof UpdateClusterFile);
-            case SETUP -> step.is(StepDescription.Option.SETUP) && !row.isUncertain();
+            case SETUP ->
+                (step.is(StepDescription.Option.SETUP) && !row.isUncertain())
+                        || stepsOf(row).anyMatch(Step::isPausePoint);
             case NONE -> false;
         };
     }

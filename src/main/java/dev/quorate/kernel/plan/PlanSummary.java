@@ -17,7 +17,7 @@ public record PlanSummary(String goal, Listed listed, List<Statement> statements
     /** Which of the steps that change something are listed. */
     public enum Listed {
         ALL,
-        /** Those that install a member. */
+        /** Those that install a member, or change one while it serves. */
         SETUP,
         NONE
     }

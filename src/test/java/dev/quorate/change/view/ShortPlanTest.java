@@ -13,6 +13,7 @@ import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.View;
 import dev.quorate.kernel.output.ViewWriter;
 import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.PlanListener;
@@ -91,6 +92,20 @@ class ShortPlanTest {
                         "  Keeps    snapshot: /s.db",
                         "  Warning  without etcd1, another failure would stop the cluster",
                         "           slow");
+    }
+
+    @Test
+    void aRebuildListsWhatChangesOnTheMembersThatServe() {
+        record InTurn(Step wrapped) implements ForwardingStep {
+            @Override
+            public boolean isPausePoint() {
+                return true;
+            }
+        }
+        PlanView plan = plan(0, new InTurn(needed("replace certificates", "etcd2")));
+
+        assertThat(shown(plan, PlanSummary.of("rebuild etcd1", Listed.SETUP)))
+                .contains("  Changes  replace the certificates of etcd2 (because)");
     }
 
     @Test
