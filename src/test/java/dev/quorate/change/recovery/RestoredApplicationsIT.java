@@ -78,7 +78,7 @@ class RestoredApplicationsIT {
                         "Patroni (/db/eu/sales/0/, /db/eu/sales/1/, /service/shop/) is paused in the restored data",
                         "an earlier password back, which their clients must then use: patroni.",
                         "their clients will be refused: recent.",
-                        "were deleted, and come back: former.",
+                        "only in this data, and will exist afterwards: former.",
                         "restart all clients that log in with a password",
                         "restart calico-node")
                 .doesNotContain("/service/gone/", "sales/0/leader", "secret", "could not compare them");

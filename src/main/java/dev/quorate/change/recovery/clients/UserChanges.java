@@ -46,7 +46,7 @@ record UserChanges(StoredCluster restored, StoredCluster present) {
                     lines,
                     "These users are not in this data, so their clients will be refused: %s.",
                     only(present, restored));
-            add(lines, "These users were deleted, and come back: %s.", only(restored, present));
+            add(lines, "These users are only in this data, and will exist afterwards: %s.", only(restored, present));
             add(
                     lines,
                     "These users get their earlier roles and permissions back: %s.",
