@@ -92,6 +92,12 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                     .isPresent();
         }
 
+        /** Its settings say that it joins a cluster, which its data has never done. */
+        boolean joinsWithOtherData() {
+            return hasAlwaysBeenAlone()
+                    && member.setting(Setting.INITIAL_CLUSTER_STATE).equals(Optional.of("existing"));
+        }
+
         boolean sharesClusterWith(Installed other) {
             return data.isPresent()
                     && data.map(StoredIdentity::clusterId).equals(other.data.map(StoredIdentity::clusterId));

@@ -287,7 +287,7 @@ record Roster(List<Installed> found) {
                 .flatMap(entry -> entry.peerHosts().stream());
     }
 
-    /** Whether {@code other} has the data of a member, is meant to be one by the settings of both sides, or runs the cluster that one of these hosts has left. */
+    /** Whether {@code other} has the data of a member, is meant to be one by the settings, or runs the cluster that one of these hosts has left or is to join. */
     boolean belongs(Installed other) {
         List<Member> listed = list().listed();
         boolean member = listed.stream().anyMatch(other::hasIdOf)
@@ -302,7 +302,7 @@ record Roster(List<Installed> found) {
                 other.member().unit().process().isPresent() && found.stream().allMatch(other::claims);
         boolean meant = Stream.concat(found.stream(), Stream.of(other)).anyMatch(Installed::hasAlwaysBeenAlone)
                 && other.member().unit().process().isPresent()
-                && namesFoundHost;
+                && (namesFoundHost || found.stream().allMatch(Installed::joinsWithOtherData));
         return member || (awaited && namesFoundHost) || left || meant;
     }
 

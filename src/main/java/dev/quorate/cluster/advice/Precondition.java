@@ -28,6 +28,10 @@ public record Precondition(Kind kind, List<String> members) {
                 "the data of {members} is lost or unusable (etcd then logs, for example, \"has already been bootstrapped\" or \"cluster ID mismatch\")",
                 "Is the data of {members} lost or unusable?",
                 Action.START_ETCD),
+        DATA_WANTED(
+                "{members} has the data that the cluster should keep",
+                "Does {members} have the data that the cluster should keep?",
+                null),
         RESTORE_WANTED(
                 "the members' current data is lost or no longer wanted", "Give up the members' current data?", null),
         RUN_BY_K3S("k3s or RKE2 runs the members", "Does k3s or RKE2 run the members?", null),

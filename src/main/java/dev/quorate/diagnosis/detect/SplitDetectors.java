@@ -109,6 +109,11 @@ final class SplitDetectors {
                 || areFailedJoins(evidence, others)) {
             return Optional.empty();
         }
+        if (others.isEmpty()
+                && evidence.site().history().record().isEmpty()
+                && alone.stream().anyMatch(SplitDetectors::hasWrites)) {
+            return Optional.of(neverTogether(alone));
+        }
         List<Cause> causes = alone.stream()
                 .map(member -> Cause.fact(
                         Cause.Kind.STARTED_ALONE,
@@ -126,6 +131,30 @@ final class SplitDetectors {
                 && others.stream().allMatch(member -> evidence.conditionOf(member) == MemberCondition.SERVES);
         Repair rebuild = Repair.of(repairs -> repairs.members().rebuildEach(MemberEvidence.names(alone)));
         return onlyFault ? Optional.of(Problem.of(ClusterCondition.DEGRADED, causes, rebuild)) : Optional.empty();
+    }
+
+    /** Nothing shows that they were ever one cluster, so none has lost data. Only the operator knows whose writes count. */
+    private static Problem neverTogether(List<MemberEvidence> members) {
+        List<Cause> causes = members.stream()
+                .map(member -> Cause.fact(
+                        Cause.Kind.STARTED_ALONE,
+                        member.name(),
+                        "its data is that of a separate cluster, which has never had another member"))
+                .toList();
+        return Problem.of(
+                ClusterCondition.SPLIT,
+                causes,
+                repairs -> members.stream()
+                        .filter(SplitDetectors::hasWrites)
+                        .map(member -> RepairOptions.of(repairs.rebuild()
+                                .continueFrom(member.name())
+                                .onlyIf(Precondition.Kind.DATA_WANTED, List.of(member.name()))))
+                        .reduce(RepairOptions.NONE, RepairOptions::or)
+                        .or(repairs.rebuild().restore()));
+    }
+
+    private static boolean hasWrites(MemberEvidence member) {
+        return member.data().filter(data -> data.highestRevision() > 1).isPresent();
     }
 
     /** With another cluster ID or a removed member ID, a member cannot disturb the others, so they may only need to be started. */

@@ -56,6 +56,26 @@ class MembershipMistakesTest {
     }
 
     @Test
+    void theOperatorChoosesIfEachMemberHasAlwaysBeenAlone() {
+        var alone = new ExternalManagement(Optional.empty(), false, Optional.empty(), true, Optional.empty());
+
+        Diagnosis found = new BrokenCluster()
+                .stopped(2, 10)
+                .in(alone)
+                .stopped(2, 30)
+                .in(alone)
+                .assessment()
+                .diagnosis();
+
+        assertThat(found.condition()).isEqualTo(ClusterCondition.SPLIT);
+        assertThat(found.reasons()).noneMatch(text -> text.contains("lost its data"));
+        assertThat(found.advice())
+                .filteredOn(step -> step.action() == Action.FORCE_FROM_MEMBER)
+                .hasSize(2)
+                .allMatch(Advice::conditional);
+    }
+
+    @Test
     void aBareHostIsLeftOutAlthoughOnlyAForeignMemberAnswers() {
         MemberFindings none = MemberFixtures.findings(Optional.empty(), "", List.of());
         var bare = new MemberFindings(

@@ -93,6 +93,9 @@ final class Operator {
         if (question.matches("Is the (data|write-ahead log) of .*")) {
             return isAbout(question, host -> story.lostData(host) || story.has(Mistake.Kind.MEMBER_REMOVE, host));
         }
+        if (question.endsWith("the data that the cluster should keep? (yes/no)")) {
+            return isAbout(question, host -> !story.lostData(host));
+        }
         if (question.matches(".*(never had keys|had keys before).*")) {
             return question.contains("never") == (story.moment() == Story.Moment.FIRST_START);
         }
