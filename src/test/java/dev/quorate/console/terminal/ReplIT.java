@@ -126,13 +126,14 @@ class ReplIT extends SharedConsole {
 
     @Test
     void everyRepeatsALineAndLeavesTheScreenAsItWas() throws Exception {
-        console.enter("every 100ms count");
+        Screen before = console.type("every 100ms count").awaitCursorLine(PROMPT + " every 100ms count");
+        console.press(Key.ENTER);
         Screen live = console.await("runs so far: 3");
         assertThat(live.text()).startsWith("every 100ms: count").doesNotContain("›");
 
         console.press(Key.CTRL_C);
         console.awaitCursorLine(PROMPT);
-        assertThat(console.screen().text()).isEqualTo(PROMPT + " every 100ms count\n" + PROMPT);
+        assertThat(console.screen().text()).isEqualTo(before.text() + "\n" + PROMPT);
 
         console.enter("every 1m count").await("every 1m: count");
         console.type("q").awaitCursorLine(PROMPT);

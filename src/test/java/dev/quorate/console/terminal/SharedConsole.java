@@ -41,7 +41,7 @@ abstract class SharedConsole {
     @BeforeEach
     void clear() throws Exception {
         console.discardLine().press(Key.CTRL_L);
-        console.await("empty screen", screen -> screen.text().equals(PROMPT));
+        console.await("empty screen", screen -> screen.text().equals(PROMPT) && screen.cursorRow() == 0);
     }
 
     static TerminalDriver.Builder console(Path home) {
