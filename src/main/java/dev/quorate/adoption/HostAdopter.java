@@ -92,12 +92,6 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                     .isPresent();
         }
 
-        /** Its settings say that it joins a cluster, which its data has never done. */
-        boolean joinsWithOtherData() {
-            return hasAlwaysBeenAlone()
-                    && member.setting(Setting.INITIAL_CLUSTER_STATE).equals(Optional.of("existing"));
-        }
-
         boolean sharesClusterWith(Installed other) {
             return data.isPresent()
                     && data.map(StoredIdentity::clusterId).equals(other.data.map(StoredIdentity::clusterId));
@@ -206,6 +200,9 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 .flatMap(List::stream)
                 .forEach(node -> needed.add(node.address()));
         failures.keySet().retainAll(needed);
+        if (new Roster(machines).isJoinerWithOtherData()) {
+            failures.putAll(unchecked);
+        }
         return withUnchecked(adoption(name, machines, bare, login, failures), machines, unchecked);
     }
 

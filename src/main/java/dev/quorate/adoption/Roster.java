@@ -5,6 +5,7 @@ import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.adoption.HostAdopter.Installed;
 import dev.quorate.format.datadir.StoredIdentity;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -302,8 +303,21 @@ record Roster(List<Installed> found) {
                 other.member().unit().process().isPresent() && found.stream().allMatch(other::claims);
         boolean meant = Stream.concat(found.stream(), Stream.of(other)).anyMatch(Installed::hasAlwaysBeenAlone)
                 && other.member().unit().process().isPresent()
-                && (namesFoundHost || found.stream().allMatch(Installed::joinsWithOtherData));
+                && (namesFoundHost || isJoinerWithOtherData());
         return member || (awaited && namesFoundHost) || left || meant;
+    }
+
+    /**
+     * Whether only one etcd was found, which is set to join a cluster that its data has never been in. An {@code initial-cluster} in which
+     * all entries are those of other hosts was copied, and says nothing about this one.
+     */
+    boolean isJoinerWithOtherData() {
+        Installed one = found.getFirst();
+        return found.size() == 1
+                && one.hasAlwaysBeenAlone()
+                && one.member().setting(Setting.INITIAL_CLUSTER_STATE).equals(Optional.of(State.EXISTING.word()))
+                && initialCluster().filter(entry -> !one.isAt(entry)).count()
+                        < one.member().list(Setting.INITIAL_CLUSTER).size();
     }
 
     /** The members in {@code initial-cluster}. */

@@ -161,6 +161,17 @@ class RosterTest {
                 .contains("http://" + advertised + ":2379");
     }
 
+    /** In the initial cluster, a is at the first host. */
+    @ParameterizedTest
+    @CsvSource({"1, a, existing, true", "1, a, new, false", "4, a, existing, false", "4, staging, existing, false"})
+    void aLoneMemberIsAJoinerOnlyIfItsInitialClusterIsItsOwn(int number, String name, String state, boolean joins) {
+        Member own = new Member(9, name, List.of(url(number)), List.of(), false);
+        NodeSettings settings = NodeSettings.NONE.with(Setting.INITIAL_CLUSTER_STATE, state);
+
+        assertThat(new Roster(List.of(installed(number, name, 0xc2, List.of(own), settings))).isJoinerWithOtherData())
+                .isEqualTo(joins);
+    }
+
     @Test
     void aRemovedMemberWithTheNameOfTheLastOneIsNoSecondCluster() throws Exception {
         Installed last = installed(1, "a", 0xc1, listed("a", "b"));
@@ -259,7 +270,8 @@ class RosterTest {
                 node,
                 member,
                 new EtcdVersion(3, 5, 30),
-                Optional.of(new StoredIdentity(listed.get(number - 1).id(), cluster, Optional.of(database))),
+                Optional.of(new StoredIdentity(
+                        listed.get(Math.min(number, listed.size()) - 1).id(), cluster, Optional.of(database))),
                 new HostAddresses(Set.of(InetAddress.ofLiteral(node.address())), false));
     }
 }

@@ -13,7 +13,7 @@ public record MemberSettings(ClusterSpec spec) {
         NEW,
         EXISTING;
 
-        String word() {
+        public String word() {
             return this == NEW ? "new" : "existing";
         }
     }
