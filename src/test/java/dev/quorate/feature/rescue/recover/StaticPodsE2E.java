@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cluster.definition.MemberManifest;
 import dev.quorate.testing.hosts.AdoptedNodes;
+import dev.quorate.testing.hosts.KubernetesNodes;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ class StaticPodsE2E {
             // With a log this short, a leader that starts empty may catch up by itself.
             cluster.console().run("move-leader etcd2");
             cluster.loseData("etcd1");
+            awaitEndOfStart(cluster.nodes(), "etcd1");
 
             assertThat(cluster.followRecover()).contains("etcd1");
             cluster.assertRepaired("shop");
@@ -37,5 +39,13 @@ class StaticPodsE2E {
 
             new OwnerChains(cluster, "chains").assertKeptAfterRestore();
         }
+    }
+
+    /** Until etcd serves or crashes, nothing shows why the member does not take part. */
+    private static void awaitEndOfStart(KubernetesNodes nodes, String node) {
+        String search = "find /var/log/pods/*etcd* -name '*.log' -newer /run/lost"
+                + " -exec grep -lE 'ready to serve client requests|panic|fatal' {} +";
+        KubernetesNodes.await("the end of the empty start on " + node)
+                .until(() -> !nodes.shell(node, search).isBlank());
     }
 }
