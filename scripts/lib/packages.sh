@@ -85,13 +85,14 @@ package_versions() { apt "$1" apt-cache madison "$2" | awk -F' *[|] *' '{ print 
 package_lists() {
     local suite=$1 package=$2 lists=$work/$1 uri keyring options
     if [[ -e $lists/none ]]; then return 1; fi
-    if [[ ! -e $lists/sources.list ]]; then
+    if [[ ! -e $lists/complete ]]; then
         make_lists "$lists"
         while read -r uri keyring; do
             options=
             [[ $keyring != - ]] && options="[signed-by=$keyring] "
             echo "deb $options$uri $suite main" >"$lists/sources.list"
             if apt "$lists" apt-get update >"$lists/log" 2>&1 && [[ -n $(package_versions "$lists" "$package") ]]; then
+                touch "$lists/complete"
                 echo "$lists"
                 return
             fi
