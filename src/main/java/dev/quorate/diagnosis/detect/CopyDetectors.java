@@ -28,12 +28,13 @@ final class CopyDetectors {
         return evidence.members().stream()
                 .flatMap(member -> state.members().stream()
                         .filter(entry -> isRenamedEntryOf(member, entry, state))
-                        .flatMap(entry -> renamed(evidence, member.name(), entry, state).stream()))
+                        .flatMap(entry -> renamed(evidence, member, entry, state).stream()))
                 .findFirst();
     }
 
     private static Optional<Problem> renamed(
-            ClusterEvidence evidence, String member, MemberState entry, ClusterState state) {
+            ClusterEvidence evidence, MemberEvidence original, MemberState entry, ClusterState state) {
+        String member = original.name();
         var name = new OverwrittenName(member, entry.member().name());
         Optional<MemberEvidence> other = evidence.members().stream()
                 .filter(each -> each.name().equals(name.other()) && each.host().isPresent())
@@ -41,11 +42,32 @@ final class CopyDetectors {
         if (other.isEmpty() || member.equals(name.other())) {
             return Optional.empty();
         }
+        if (original.findings().isPresent()
+                && !(original.hasUsableData() && original.hasDataOf(entry.member(), state))) {
+            return Optional.of(withoutOriginal(other.get(), name, entry, state));
+        }
         return Optional.of(evidence.settings()
                 .effective(member, Setting.NAME)
                 .filter(own -> own.value().equals(name.other()))
                 .map(own -> misnamed(member, own, restart(entry, state)))
                 .orElseGet(() -> byDataOf(other.get(), name, entry, state)));
+    }
+
+    /** Only a member that starts with its own data corrects its entry. Any other gets a new entry when it joins again. */
+    private static Problem withoutOriginal(
+            MemberEvidence other, OverwrittenName name, MemberState entry, ClusterState state) {
+        boolean runs = other.hasDataOf(entry.member(), state) && other.runsOrRestarts();
+        return Problem.of(
+                ClusterCondition.DEGRADED,
+                List.of(Cause.fact(Cause.Kind.COPIED_DATA, name.text())),
+                Repair.of(repairs -> List.of(
+                        runs
+                                ? stop(repairs, other)
+                                : repairs.members()
+                                        .removeForNow(
+                                                entry.member().hexId(),
+                                                "removes the entry of %s, which has the name of %s"
+                                                        .formatted(name.member(), name.other())))));
     }
 
     /** Only the data of {@code other}, or its answer under its own ID, shows whether it is a copy. */
@@ -121,17 +143,17 @@ final class CopyDetectors {
                 .findFirst()
                 .map(copy -> Problem.of(
                         ClusterCondition.DAMAGED_MEMBER,
-                        repairs -> RepairOptions.of(stop(repairs, copy)
-                                        .orElse(repairs.step(Action.STOP_COPY, List.of(copy.name()), "")))
+                        repairs -> RepairOptions.of(stop(repairs, copy))
                                 .or(repairs.members().rebuild(copy.name()))));
     }
 
-    private static Optional<Advice> stop(Repairs repairs, MemberEvidence copy) {
+    private static Advice stop(Repairs repairs, MemberEvidence copy) {
         return repairs.machines()
                 .control(
                         "stop",
                         copy.name(),
-                        "stops %s, which runs under the ID of another member".formatted(copy.name()));
+                        "stops %s, which runs under the ID of another member".formatted(copy.name()))
+                .orElse(repairs.step(Action.STOP_COPY, List.of(copy.name()), ""));
     }
 
     private static Repair stopAndRestart(MemberEvidence copy, String original) {
@@ -140,7 +162,7 @@ final class CopyDetectors {
                         .formatted(original);
         return Repair.of(repairs -> repairs.machines()
                 .control("restart", original, "restarts " + restart)
-                .map(last -> copy.runsOrRestarts() ? List.of(stop(repairs, copy).orElseThrow(), last) : List.of(last))
+                .map(last -> copy.runsOrRestarts() ? List.of(stop(repairs, copy), last) : List.of(last))
                 .orElse(List.of(repairs.step(
                         Action.STOP_COPY,
                         List.of(copy.name()),

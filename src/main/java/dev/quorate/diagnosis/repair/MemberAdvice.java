@@ -323,7 +323,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                 : remove.onlyIf(Precondition.Kind.LOG_GONE, lackingLog(List.of(member)));
     }
 
-    private Advice removeForNow(String member, String why) {
+    public Advice removeForNow(String member, String why) {
         return repairs.step(
                 Action.REMOVE_MEMBER, List.of(member), why + "; the member's files are kept, and it joins again later");
     }

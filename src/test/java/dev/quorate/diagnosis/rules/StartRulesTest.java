@@ -257,6 +257,27 @@ class StartRulesTest {
     }
 
     @Test
+    void anOverwrittenEntryIsRemovedIfItsMemberHasNoDataToRestartWith() {
+        var ofFirst = SampleFacts.of(HostFact.Kind.COPIED_DATA, "/data has the data of etcd1", "");
+        var ofSecond = SampleFacts.of(HostFact.Kind.COPIED_DATA, "/data has the data of etcd2", "");
+
+        for (MemberFindings first : List.of(
+                blocked(MemberFixtures.dataAt(2, 10, 10), ofSecond),
+                MemberFixtures.findings(Optional.empty(), "", List.of()))) {
+            Diagnosis diagnosis = new BrokenCluster()
+                    .stopped(first)
+                    .serving()
+                    .serving()
+                    .serving()
+                    .stopped(blocked(MemberFixtures.dataAt(1, 10, 10), ofFirst))
+                    .withFirstNameOverwritten()
+                    .diagnosis();
+
+            assertThat(diagnosis.next()).startsWith("member remove 1 ");
+        }
+    }
+
+    @Test
     void aServingMemberIsNotCalledACopyBecauseAnotherOneHasItsName() {
         assertThat(restartOfTheFirst(new BrokenCluster().serving().serving().serving()))
                 .doesNotContain("unavailable");
