@@ -141,16 +141,13 @@ final class SplitDetectors {
                         member.name(),
                         "its data is that of a separate cluster, which has never had another member"))
                 .toList();
+        List<String> used = MemberEvidence.names(
+                members.stream().filter(SplitDetectors::hasWrites).toList());
         return Problem.of(
                 ClusterCondition.SPLIT,
                 causes,
-                repairs -> members.stream()
-                        .filter(SplitDetectors::hasWrites)
-                        .map(member -> RepairOptions.of(repairs.rebuild()
-                                .continueFrom(member.name())
-                                .onlyIf(Precondition.Kind.DATA_WANTED, List.of(member.name()))))
-                        .reduce(RepairOptions.NONE, RepairOptions::or)
-                        .or(repairs.rebuild().restore()));
+                repairs ->
+                        repairs.rebuild().chooseAmong(used).or(repairs.rebuild().restore()));
     }
 
     private static boolean hasWrites(MemberEvidence member) {
@@ -318,6 +315,12 @@ final class SplitDetectors {
         if (sides.getFirst().fullest().hasDefaultMembership()
                 && repairs.evidence().hosts()) {
             return RepairOptions.of(repairs.rebuild().continueFrom(fullest.member()));
+        }
+        List<Side> rivals = new ClusterSides(repairs.evidence()).rivals();
+        if (!rivals.isEmpty()) {
+            return repairs.rebuild()
+                    .chooseAmong(
+                            rivals.stream().map(side -> side.fullest().member()).toList());
         }
         long kept = sides.getFirst().revision();
         boolean keptIsEmpty = kept == 1 && fullest.revision() > 1;

@@ -76,6 +76,22 @@ public record ClusterSides(ClusterEvidence evidence) {
                 .toList();
     }
 
+    /** The sides that have writes, that of the largest cluster first. Empty if a recovery or most members show which to keep. */
+    public List<Side> rivals() {
+        List<Side> all = all();
+        List<Side> used = all.stream()
+                .filter(side -> side.revision() > 1)
+                .sorted(Comparator.comparingInt((Side side) -> side.fullest().voters())
+                        .thenComparingLong(Side::revision)
+                        .reversed())
+                .toList();
+        boolean open = evidence.hosts()
+                && used.size() > 1
+                && !isRecovered(all.getFirst(), all)
+                && !hasMostMembers(all.getFirst());
+        return open ? used : List.of();
+    }
+
     /**
      * Whether {@code side} has replaced the others in a recovery, however many members they have. The hosts with the record of that
      * may be out of reach, but every operator can see the raised revision.

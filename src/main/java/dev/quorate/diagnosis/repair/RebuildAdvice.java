@@ -7,6 +7,7 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.AdviceText;
 import dev.quorate.cluster.advice.Loss;
+import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
@@ -46,6 +47,13 @@ public record RebuildAdvice(Repairs repairs, ClusterEvidence evidence) {
     public Advice continueFrom(String member, String effect, Loss loss) {
         return ifHostsGone(repairs.step(Action.FORCE_FROM_MEMBER, List.of(member), without(), effect)
                 .losing(loss));
+    }
+
+    /** One option for each of {@code members}, which have different histories. Only the operator knows whose writes count. */
+    public RepairOptions chooseAmong(List<String> members) {
+        return members.stream()
+                .map(name -> RepairOptions.of(continueFrom(name).onlyIf(Precondition.Kind.DATA_WANTED, List.of(name))))
+                .reduce(RepairOptions.NONE, RepairOptions::or);
     }
 
     /** The options if {@code best} has writes that the majority has lost. */
