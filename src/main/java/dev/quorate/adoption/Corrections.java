@@ -34,13 +34,14 @@ record Corrections(List<Roster.Row> rows, Function<NodeSpec, Host> hosts) {
                 : member.corrected(corrected, row.etcd().reached());
     }
 
-    /** What all members have in common is taken to be intended, as with NAT or a proxy. */
+    /** What all members have in common is taken to be intended, as with NAT or a proxy, if etcd can start with it. */
     private Map<Setting, String> of(FoundPort port) throws InterruptedException {
         List<FoundPort> others = others(port);
         Optional<FoundPort> model =
                 others.stream().filter(other -> other.works(others(other))).findFirst();
         Optional<FoundUrl> dead = model.isPresent() ? dead(port, model.get()) : Optional.empty();
-        if ((port.works(others) && dead.isEmpty()) || (model.isEmpty() && !others.isEmpty()) || isForwarded(port)) {
+        boolean common = model.isEmpty() && !others.isEmpty() && !port.listensOnOtherHost();
+        if ((port.works(others) && dead.isEmpty()) || common || isForwarded(port, others)) {
             return Map.of();
         }
         return port.corrections(others, model, dead);
@@ -72,10 +73,10 @@ record Corrections(List<Roster.Row> rows, Function<NodeSpec, Host> hosts) {
     }
 
     /** Whether something other than its etcd accepts connections at the advertised URL. */
-    private boolean isForwarded(FoundPort port) throws InterruptedException {
+    private boolean isForwarded(FoundPort port, List<FoundPort> others) throws InterruptedException {
         FoundUrl url = port.advertised();
         HostAdopter.Installed etcd = port.row().etcd();
-        if (!port.mayBeForwarded(others(port)) || url.loopback() || url.everywhere()) {
+        if (!port.mayBeForwarded(others) || url.loopback() || url.everywhere()) {
             return false;
         }
         URI socket = URI.create(url.at(url.isAddress() ? url.host() : "0.0.0.0").text());

@@ -134,6 +134,12 @@ record FoundPort(Kind kind, Roster.Row row) {
         return listensAt(used) && leadsHere(used, others) && used.mayBe(advertised());
     }
 
+    /** Whether it advertises an address of its host, but must listen at one that the host lacks. */
+    boolean listensOnOtherHost() {
+        return isOwn(advertised())
+                && listening().stream().anyMatch(url -> row.etcd().addresses().cannotBind(url.host()));
+    }
+
     private boolean isClosed() {
         return listening().stream().allMatch(FoundUrl::loopback);
     }

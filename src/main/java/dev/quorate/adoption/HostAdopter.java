@@ -183,10 +183,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         }
         found.addAll(formerPeers(found, untried));
         Map<String, OperatorException> unchecked = new ConcurrentSkipListMap<>();
-        for (int known = 0; known < found.size(); ) {
-            known = found.size();
-            found.addAll(further(found, untried, failures, unchecked));
-        }
+        addFurther(found, untried, failures, unchecked);
         List<Installed> machines = DistinctMachines.of(found, hosts);
         List<NodeSpec> bare = new Roster(machines)
                 .awaited().stream()
@@ -206,26 +203,39 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         return withUnchecked(adoption(name, machines, bare, login, failures), machines, unchecked);
     }
 
-    /** One round of visits: to the hosts of the members, or else to those that are only hinted at. */
-    private List<Installed> further(
+    /** Visits the hosts of the members, and then those that are only hinted at, for as long as {@code found} grows. */
+    private void addFurther(
             List<Installed> found,
             Function<Stream<String>, List<NodeSpec>> untried,
             Map<String, OperatorException> failures,
             Map<String, OperatorException> unchecked)
             throws InterruptedException {
-        var roster = new Roster(List.copyOf(found));
-        List<Installed> more =
-                inspect(untried.apply(roster.unvisited().stream().map(NodeSpec::address)), mainUnit(found), failures);
-        if (more.isEmpty()) {
-            Stream<String> addresses =
-                    resolved(roster.unvisited(), found).stream().map(NodeSpec::sshHost);
-            more = inspect(untried.apply(addresses), mainUnit(found), failures);
+        List<Installed> hinted = new ArrayList<>();
+        for (int known = 0; known < found.size(); ) {
+            known = found.size();
+            var roster = new Roster(List.copyOf(found));
+            found.addAll(ofMembers(roster, untried, failures));
+            if (known == found.size()) {
+                hinted.addAll(inspect(untried.apply(roster.hints()), mainUnit(found), unchecked));
+                found.addAll(hinted.stream().filter(roster::belongs).toList());
+                hinted.removeAll(found); // the others may belong to a roster that has grown
+            }
         }
-        return more.isEmpty()
-                ? inspect(untried.apply(roster.hints()), mainUnit(found), unchecked).stream()
-                        .filter(roster::belongs)
-                        .toList()
-                : more;
+    }
+
+    /** One round of visits to the hosts of the members, by their names or else by the addresses of these. */
+    private List<Installed> ofMembers(
+            Roster roster, Function<Stream<String>, List<NodeSpec>> untried, Map<String, OperatorException> failures)
+            throws InterruptedException {
+        Optional<String> preferred = mainUnit(roster.found());
+        List<Installed> more =
+                inspect(untried.apply(roster.unvisited().stream().map(NodeSpec::address)), preferred, failures);
+        if (!more.isEmpty()) {
+            return more;
+        }
+        Stream<String> addresses =
+                resolved(roster.unvisited(), roster.found()).stream().map(NodeSpec::sshHost);
+        return inspect(untried.apply(addresses), preferred, failures);
     }
 
     private List<Installed> onGivenHosts(List<NodeSpec> given, Map<String, OperatorException> failures)

@@ -268,27 +268,28 @@ record Roster(List<Installed> found) {
     }
 
     /**
-     * The hosts at which further members may be. The list does not vouch for them, so each counts only if it {@link #belongs}. An
+     * The hosts at which further members may be. The list does not vouch for them, so each counts only if it {@link #belongs}. Both URLs of
+     * an entry count until its member is found there under its name, because a copy of its data announces another name and client URL. An
      * {@code initial-cluster} is usually out of date, so it is used only where the list leaves a doubt.
      */
     Stream<String> hints() {
-        ListedMembers list = list();
         Set<String> missing = missing().stream().map(NodeSpec::name).collect(Collectors.toSet());
         boolean doubtful = found.stream().noneMatch(Installed::hasServed)
                 || found.stream().allMatch(Installed::hasAlwaysBeenAlone);
+        List<Member> open = list().listed().stream()
+                .filter(entry -> found.stream()
+                        .noneMatch(etcd -> etcd.isAt(entry) && etcd.name().equals(entry.name())))
+                .toList();
         return Stream.of(
-                        list.listed().stream().filter(entry -> !entry.started()),
-                        list.unconfirmed().stream(),
-                        list.usable().stream()
-                                .filter(entry -> missing.contains(entry.name()))
-                                .map(entry -> new Member(0, "", entry.clientUrls(), List.of(), false)),
+                        open.stream(),
+                        open.stream().map(entry -> new Member(0, "", entry.clientUrls(), List.of(), false)),
                         configured().stream().filter(entry -> doubtful || missing.contains(entry.name())))
                 .flatMap(entries -> entries)
                 .filter(entry -> found.stream().noneMatch(etcd -> etcd.isAt(entry)))
                 .flatMap(entry -> entry.peerHosts().stream());
     }
 
-    /** Whether {@code other} has the data of a member, is meant to be one by the settings, or runs the cluster that one of these hosts has left or is to join. */
+    /** Whether {@code other} has the data or the host of a member, is meant to be one by the settings, or runs the cluster that one of these hosts has left or is to join. */
     boolean belongs(Installed other) {
         List<Member> listed = list().listed();
         boolean member = listed.stream().anyMatch(other::hasIdOf)
@@ -304,7 +305,9 @@ record Roster(List<Installed> found) {
         boolean meant = Stream.concat(found.stream(), Stream.of(other)).anyMatch(Installed::hasAlwaysBeenAlone)
                 && other.member().unit().process().isPresent()
                 && (namesFoundHost || isJoinerWithOtherData());
-        return member || (awaited && namesFoundHost) || left || meant;
+        boolean sought = unvisited().stream()
+                .anyMatch(node -> node.address().equals(other.reached().address()));
+        return member || sought || (awaited && namesFoundHost) || left || meant;
     }
 
     /**

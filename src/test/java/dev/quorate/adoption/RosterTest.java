@@ -58,6 +58,46 @@ class RosterTest {
     }
 
     @Test
+    void theHostOfTheOriginalIsVisitedAlthoughACopyHasItsIdAndHasRenamedItsEntry() {
+        var entry = new Member(1, "b", List.of(url(1)), List.of("http://10.0.0.2:2379"), false);
+        Installed copy = installed(2, "b", 0xc1, List.of(entry, new Member(2, "", List.of(url(2)), List.of(), false)));
+        var data = new StoredIdentity(1, 0xc1, copy.data().orElseThrow().database());
+        var found = new Installed(copy.reached(), copy.member(), copy.version(), Optional.of(data), copy.addresses());
+
+        assertThat(new Roster(List.of(found)).hints()).containsOnly("10.0.0.1");
+    }
+
+    @Test
+    void theHostOfACopyIsVisitedIfItHasAnnouncedItselfUnderTheIdOfTheOriginal() {
+        List<Member> listed = List.of(
+                new Member(1, "c", List.of(url(1)), List.of("http://10.0.0.3:2379"), false),
+                new Member(2, "b", List.of(url(2)), List.of("http://10.0.0.200:2379"), false));
+
+        assertThat(new Roster(List.of(installed(1, "a", 0xc1, listed), installed(2, "b", 0xc1, listed))).hints())
+                .containsOnly("10.0.0.3");
+    }
+
+    @Test
+    void anAddressAtWhichEtcdCannotListenIsCorrectedAlthoughAllMembersHaveIt() throws Exception {
+        List<Roster.Row> rows = List.of(
+                port(FoundPort.Kind.PEERS, 1, url(3), url(1)).row(),
+                port(FoundPort.Kind.PEERS, 2, url(3), url(2)).row());
+
+        assertThat(new Corrections(rows, node -> new FakeHost(node.address()))
+                        .of(rows.getFirst())
+                        .setting(Setting.LISTEN_PEER_URLS))
+                .contains(url(1));
+    }
+
+    @Test
+    void aHostThatWasOnlyHintedAtBelongsOnceTheListHasIt() {
+        Installed other = installed(3, "c", 0xc2, listed("x"));
+
+        assertThat(new Roster(List.of(installed(1, "a", 0xc1, listed("a", "b", "c")))).belongs(other))
+                .isTrue();
+    }
+
+    @Test
     void aNameThatNoClusterFileCanHaveIsReplaced() {
         assertThat(new Roster(List.of(installed(1, "a", 0xc1, listed("a", "", "c", "my node")))).missing())
                 .extracting(NodeSpec::name)

@@ -11,6 +11,7 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.diagnosis.evidence.RosterRow;
 import dev.quorate.diagnosis.evidence.UnformedCluster;
 import dev.quorate.diagnosis.repair.RebuildAdvice;
 import dev.quorate.diagnosis.repair.Repairs;
@@ -65,8 +66,9 @@ final class FirstStartDetector {
 
     /** The remedy for an error that the right names and URLs would not cure. */
     private static Optional<String> hostFault(ClusterEvidence evidence) {
-
-        if (!evidence.having(HostFact.Kind.ADDRESS).isEmpty()) {
+        if (evidence.members().stream()
+                .anyMatch(member -> member.has(HostFact.Kind.ADDRESS)
+                        && new RosterRow(evidence, member).wrongSettings().isEmpty())) {
             return Optional.of(
                     "put each host's own address or 0.0.0.0 in its listen URLs, and the address at which others reach it in its advertised URLs and in initial-cluster");
         }
