@@ -112,7 +112,8 @@ record Survivors(DataRanking<Survivor> ranking, int voters, Optional<SalvageRepo
         return found().stream()
                 .filter(survivor ->
                         survivor.data().startable() && !survivor.data().isLearner())
-                .filter(survivor -> !isBlank(survivor.data()))
+                .filter(survivor ->
+                        !isBlank(survivor.data()) && !survivor.data().isOfRemovedMember())
                 .map(survivor -> survivor.data().memberId())
                 .distinct()
                 .count();

@@ -378,6 +378,10 @@ public record ClusterEvidence(
                 : votersOnDisk();
         int able = (int) members(MemberCondition::canVote).stream()
                 .filter(MemberEvidence::votes)
+                .filter(member -> state().isPresent()
+                        || member.data()
+                                .filter(DataDirectory::isOfRemovedMember)
+                                .isEmpty())
                 .count();
         return new Quorum(voters, Math.min(voters, able));
     }

@@ -253,6 +253,7 @@ public record DataDirectory(
     /** Whether its own database no longer lists it. etcd then cannot continue as this member, even with force-new-cluster. */
     public boolean isOfRemovedMember() {
         return removals() > 0
+                && voters() > 0
                 && database.stream()
                         .flatMap(found -> found.cluster().members().stream())
                         .noneMatch(member -> member.id() == memberId());

@@ -2,6 +2,7 @@ package dev.quorate.change.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.backup.salvage.BaseSnapshots;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.cluster.data.KnownMembership;
@@ -141,6 +142,21 @@ class SurvivorsTest {
         assertThat(Survivors.of(List.of(kept, survivor(7, 22, Optional.empty())), KnownMembership.of(3))
                         .haveQuorum())
                 .isTrue();
+    }
+
+    @Test
+    void doNotCountAMemberThatItsOwnDataShowsAsRemoved() {
+        Survivor removed = survivor(7, 22, Optional.empty());
+        List<Member> left = List.of(new Member(-1, "etcd2", List.of(), List.of(), false));
+        var stored = new StoredCluster(Optional.empty(), 22, 2, left, false, List.of(), Map.of(), List.of(), 0, 1);
+        var data = new DataDirectory(
+                removed.data().log(),
+                Optional.of(new MemberDatabase(9, Optional.empty(), 1, stored)),
+                Optional.empty());
+
+        assertThat(Survivors.of(List.of(new Survivor(removed.node(), data)), KnownMembership.of(2))
+                        .haveQuorum())
+                .isFalse();
     }
 
     /** After an interrupted recovery, some members can have new data, whose log is shorter but has more. */
