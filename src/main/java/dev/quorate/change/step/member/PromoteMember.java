@@ -50,7 +50,7 @@ public final class PromoteMember implements Step {
     private final JoinedData data;
     private volatile boolean compared;
     private Optional<CatchUp> measured = Optional.empty();
-    private Optional<String> refused = Optional.empty();
+    private volatile Optional<String> refused = Optional.empty();
     private long measuredAt;
     private volatile Optional<String> progress = Optional.empty();
 
@@ -153,7 +153,7 @@ public final class PromoteMember implements Step {
 
     @Override
     public Optional<String> progress() {
-        return progress;
+        return refused.or(() -> progress);
     }
 
     private void measure(EtcdClient client) throws InterruptedException {
