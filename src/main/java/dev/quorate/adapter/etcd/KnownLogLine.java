@@ -47,6 +47,7 @@ public record KnownLogLine(
     private static final Set<String> INITIAL_CLUSTER = Set.of(
             "member count is unequal",
             "error validating peerURLs",
+            "error setting up initial cluster",
             "in the initial cluster configuration",
             "but missing from --initial",
             "has duplicate url",

@@ -6,6 +6,7 @@ import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.RosterRow;
 import dev.quorate.diagnosis.load.Bottleneck;
 import dev.quorate.diagnosis.load.FailedStreams;
 import dev.quorate.diagnosis.load.LoadEvidence;
@@ -93,10 +94,11 @@ final class LoadDetectors {
                 .map(problem -> evidence.writesHang() ? problem : problem.named(ClusterCondition.OVERLOADED));
     }
 
-    /** A member that is receiving the database looks like one that is cut off. */
+    /** A member that is receiving the database looks like one that is cut off. Nothing arrives at a wrong URL. */
     static Optional<Problem> transfer(ClusterEvidence evidence, ClusterState state) {
         List<MemberEvidence> absent = evidence.members(condition -> condition != MemberCondition.SERVES);
         boolean waits = absent.size() == 1
+                && new RosterRow(evidence, absent.getFirst()).wrongEntry().isEmpty()
                 && Set.of(MemberCondition.RUNS, MemberCondition.NO_LEADER)
                         .contains(evidence.conditionOf(absent.getFirst()));
         return Problem.when(

@@ -127,6 +127,7 @@ final class PeerDetectors {
         Map<String, Endpoint> closed =
                 new LinkedHashMap<>(evidence.site().peers().closedClientUrls());
         withoutAddress(evidence).forEach(closed::remove);
+        evidence.members(MemberCondition::needsData).forEach(member -> closed.remove(member.name()));
         if (!evidence.quorum()) {
             // The other hosts have tried their own loopback, where their members are down. A recovery gets there
             // through SSH.

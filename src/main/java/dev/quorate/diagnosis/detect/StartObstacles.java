@@ -47,7 +47,9 @@ final class StartObstacles {
                                 && SILENT.contains(evidence.conditionOf(member));
                     case OWNER, USER -> !rebuilt;
                     case STORED_URL ->
-                        !rebuilt && new RosterRow(evidence, member).wrongEntry().isEmpty();
+                        !rebuilt
+                                && new RosterRow(evidence, member).wrongEntry().isEmpty()
+                                && evidence.votesAtBest().present();
                     case PERMISSION -> !rebuilt || obstacle.command().isEmpty();
 
                     case ADDRESS -> member.data().isPresent() || !new UnformedCluster(evidence).isIncomplete();

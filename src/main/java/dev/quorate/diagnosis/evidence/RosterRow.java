@@ -212,6 +212,7 @@ public record RosterRow(ClusterEvidence evidence, MemberEvidence member) {
     private boolean isUnreachable() {
         PeerNetwork network = evidence.site().peers();
         return network.closedClientUrls().containsKey(member.name())
+                || evidence.settings().advertisesAnother(member.name()).isPresent()
                 || network.links().stream().anyMatch(link -> link.to().equals(member.name()) && link.failed())
                 || wrongEntry().map(Endpoint::new).filter(LoopbackRule::isLocal).isPresent()
                 || wrongEntry()

@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters whose member list was changed, and that have not come back. */
 class MembershipMistakesTest {
@@ -73,6 +75,66 @@ class MembershipMistakesTest {
                 .filteredOn(step -> step.action() == Action.FORCE_FROM_MEMBER)
                 .hasSize(2)
                 .allMatch(Advice::conditional);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {6, 500})
+    void theOperatorChoosesIfNoSideHasMostMembers(long revisionOfLoneMember) {
+        Diagnosis found = new BrokenCluster()
+                .leaderless(2, 10)
+                .serving()
+                .answering(MemberFixtures.CLUSTER, "etcd1", 13)
+                .rescued("etcd2", revisionOfLoneMember)
+                .diagnosis();
+
+        assertThat(found.advice())
+                .allMatch(Advice::conditional)
+                .extracting(Advice::command)
+                .containsExactly(
+                        "recover force-new-cluster prod --from etcd1", "recover force-new-cluster prod --from etcd2");
+    }
+
+    @Test
+    void aMemberThatItsOwnDataShowsAsRemovedIsNotStartedForAQuorum() {
+        List<Member> listed = List.of(new Member(2, "etcd2", List.of(), List.of("http://b:2379"), false));
+        var stored = new StoredCluster(Optional.empty(), 10, 2, listed, false, List.of(), Map.of(), List.of(), 1, 1);
+        var data = new DataDirectory(
+                MemberFixtures.log(MemberFixtures.CLUSTER, 2, 10),
+                Optional.of(new MemberDatabase(10, Optional.empty(), 20_000, stored)),
+                Optional.empty());
+
+        Diagnosis found = new BrokenCluster()
+                .stopped(MemberFixtures.findings(Optional.of(data), "", List.of()))
+                .withoutData()
+                .diagnosis();
+
+        assertThat(found.condition()).isEqualTo(ClusterCondition.QUORUM_LOST);
+        assertThat(found.next()).isEqualTo("recover force-new-cluster prod");
+    }
+
+    @Test
+    void aJoinerNeedsNoManualStepForAnInitialClusterThatEtcdCannotParse() {
+        String error = "discovery failed: error setting up initial cluster: URL scheme must be http, https or unix: ";
+
+        Diagnosis found = new BrokenCluster()
+                .serving()
+                .serving()
+                .stopped(MemberFixtures.findings(Optional.empty(), error, List.of()))
+                .diagnosis();
+
+        assertThat(found.next()).startsWith("member replace etcd3");
+    }
+
+    @Test
+    void theClosedPortOfAMemberWithoutDataIsNotBlamedOnAFirewall() {
+        Diagnosis found = new BrokenCluster()
+                .serving()
+                .serving()
+                .withoutData()
+                .withClosedClientUrl("etcd3", "https://10.0.0.3:2379")
+                .diagnosis();
+
+        assertThat(found.next()).startsWith("member replace etcd3");
     }
 
     @Test

@@ -278,6 +278,18 @@ class StartRulesTest {
     }
 
     @Test
+    void aStoredPeerUrlNeedsNoManualStepBeforeARecoveryThatReplacesIt() {
+        var stored = SampleFacts.of(HostFact.Kind.STORED_URL, "its data has another peer URL", "update it");
+        Diagnosis diagnosis = new BrokenCluster()
+                .stopped(blocked(MemberFixtures.dataAt(1, 10, 10), stored))
+                .withoutData()
+                .withoutData()
+                .diagnosis();
+
+        assertThat(diagnosis.next()).isEqualTo("recover force-new-cluster prod");
+    }
+
+    @Test
     void aServingMemberIsNotCalledACopyBecauseAnotherOneHasItsName() {
         assertThat(restartOfTheFirst(new BrokenCluster().serving().serving().serving()))
                 .doesNotContain("unavailable");
