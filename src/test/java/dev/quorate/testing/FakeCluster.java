@@ -50,6 +50,7 @@ public final class FakeCluster extends FakePages {
     private final Map<String, Integer> hashes = new HashMap<>();
     private final Map<Endpoint, EndpointStatus> answers = new LinkedHashMap<>();
     private final FakeDelays delays = new FakeDelays();
+    private final AtomicInteger entries = new AtomicInteger();
     private final List<Alarm> alarms = new ArrayList<>();
     private final Map<Endpoint, Snapshots> snapshots = new LinkedHashMap<>();
     private final List<String> changes = new ArrayList<>();
@@ -222,6 +223,11 @@ public final class FakeCluster extends FakePages {
         return this;
     }
 
+    /** Whether the alarms were listed, which etcd does through its log. */
+    public boolean hasNewEntry() {
+        return entries.get() > 0;
+    }
+
     @Override
     public void connectInAdvance(List<Endpoint> wanted) {
         connected.addAll(wanted);
@@ -346,6 +352,7 @@ public final class FakeCluster extends FakePages {
 
             @Override
             public AlarmList alarms() {
+                whole.orElse(FakeCluster.this).entries.incrementAndGet();
                 return new AlarmList(new ResponseHeader(CLUSTER, 0, 9, 3), alarms);
             }
 

@@ -65,7 +65,7 @@ public record AwaitHealthy(
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = clients.connect(settings)) {
-            DatabaseWait wait = DatabaseWait.toLoad(nodes, polling);
+            DatabaseWait wait = DatabaseWait.toReturn(nodes, client, polling);
             if (!wait.until(new Watching(client))) {
                 throw OperatorException.of(
                         ExitCode.BAD_CONNECTION,

@@ -179,7 +179,9 @@ public final class PromoteMember implements Step {
         if (member.isEmpty()) {
             return false;
         }
-        if (member.get().learner() && !data.isApplying(client, member.get())) {
+        if (member.get().learner() && data.isApplying(client, member.get())) {
+            refused = Optional.empty();
+        } else if (member.get().learner()) {
             Optional<String> uncompared = data.requireSameHash(client, member.get());
             try (var leader = client.ask(() -> RunningCluster.leader(client))) {
                 refused = refusal(client, member.get()).or(() -> uncompared);

@@ -318,7 +318,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
     /** Waits until as many voters are healthy as before, including this one, and it has applied what any member had applied. */
     private void await(EtcdClient client, ClusterState before) throws InterruptedException {
         RollingGate gate = new RollingGate(before, node.nameIn(before));
-        DatabaseWait wait = DatabaseWait.toLoad(List.of(node), cluster.polling());
+        DatabaseWait wait = DatabaseWait.toReturn(List.of(node), client, cluster.polling());
         boolean healthy = wait.until(() -> {
             requireAlive();
             return ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState now
