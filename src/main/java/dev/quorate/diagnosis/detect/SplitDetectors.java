@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.detect;
 
 import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.AdviceText;
@@ -259,8 +260,8 @@ final class SplitDetectors {
     }
 
     /**
-     * The members that answer are fewer than those that still have another cluster's data, and could form its quorum. Only the operator knows
-     * which history counts.
+     * Other members have the data of a larger cluster than the one that answers, and could form its quorum or have its writes. Only the
+     * operator knows which history counts.
      */
     static Optional<Problem> outnumbered(ClusterEvidence evidence, ClusterState state) {
         Map<Long, List<MemberEvidence>> clusters = evidence.members(MemberCondition.FOREIGN::equals).stream()
@@ -273,13 +274,18 @@ final class SplitDetectors {
                         member -> member.data().orElseThrow().clusterId()));
         return clusters.values().stream()
                 .filter(side -> side.size()
-                        >= Quorum.majorityOf(
-                                side.getFirst().data().orElseThrow().voters()))
+                                >= Quorum.majorityOf(
+                                        side.getFirst().data().orElseThrow().voters())
+                        || side.stream()
+                                .anyMatch(member ->
+                                        OwnWrites.outranks(member.data().orElseThrow(), state)))
                 .findFirst()
                 .map(side -> Problem.of(
                         ClusterCondition.SPLIT,
-                        List.of(separate("%s have the data of a larger cluster than the one that responds"
-                                .formatted(String.join(", ", MemberEvidence.names(side))))),
+                        List.of(separate("%s %s the data of a larger cluster than the one that responds"
+                                .formatted(
+                                        String.join(", ", MemberEvidence.names(side)),
+                                        side.size() == 1 ? "has" : "have"))),
                         repairs -> chooseHistory(repairs, side)));
     }
 

@@ -74,6 +74,17 @@ class StagesTest {
     }
 
     @Test
+    void theLastMemberOfALargerClusterIsNotRebuiltFromALoneMemberUnlessTheOperatorSaysSo() {
+        Diagnosis found = new BrokenCluster().serving().ofLargerCluster().diagnosis();
+
+        assertThat(found.advice())
+                .allMatch(Advice::conditional)
+                .map(Advice::command)
+                .containsExactly(
+                        "recover force-new-cluster prod --from etcd2", "recover member etcd2 prod --discard-writes");
+    }
+
+    @Test
     void aMajorityWithOtherDataIsNotRebuiltFromALoneMemberUnlessTheOperatorSaysSo() {
         Diagnosis found = new BrokenCluster()
                 .serving()

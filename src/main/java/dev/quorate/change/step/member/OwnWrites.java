@@ -3,12 +3,14 @@ package dev.quorate.change.step.member;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
+import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.membership.MemberIdentity;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.format.datadir.DataDirectory;
@@ -52,20 +54,35 @@ public enum OwnWrites {
         }
     }
 
+    /**
+     * Whether {@code data} has writes of another cluster, in which the members of {@code state} would be a minority. The revisions of two
+     * clusters do not show which one counts, unless a recovery has raised one of them.
+     */
+    public static boolean outranks(DataDirectory data, ClusterState state) {
+        return data.startable()
+                && data.clusterId() != state.clusterId()
+                && data.revision() > 1
+                && state.members().size() < Quorum.majorityOf(data.voters())
+                && state.leaderRevision().orElse(0L) - data.revision() <= ClusterRecord.RAISED;
+    }
+
     private record Lead(long own, long majority) {
 
         StepState.Blocked refusal(MemberIdentity member, String cluster) {
-            String name = ShellCommand.quote(member.name());
-            String remedy = member.managed().isPresent()
-                    ? "to keep these writes, run 'recover force-new-cluster %2$s --from %1$s'; to discard them, run 'recover member %1$s %2$s --discard-writes'"
-                            .formatted(name, cluster)
-                    : "save its data with 'snapshot save FILE --endpoints URL'; to discard these writes, stop %s and run this command again"
-                            .formatted(name);
             return new StepState.Blocked(
                     "%s is at revision %d, but the majority is only at revision %d, so it has writes that would be lost"
                             .formatted(member.name(), own, majority),
-                    remedy);
+                    choice(member, cluster));
         }
+    }
+
+    private static String choice(MemberIdentity member, String cluster) {
+        String name = ShellCommand.quote(member.name());
+        return member.managed().isPresent()
+                ? "to keep these writes, run 'recover force-new-cluster %2$s --from %1$s'; to discard them, run 'recover member %1$s %2$s --discard-writes'"
+                        .formatted(name, cluster)
+                : "save its data with 'snapshot save FILE --endpoints URL'; to discard these writes, stop %s and run this command again"
+                        .formatted(name);
     }
 
     /** Members with different leaders are separate clusters, whose revisions say nothing about each other. */
@@ -104,6 +121,14 @@ public enum OwnWrites {
         }
         ResponseHeader leader =
                 state.leader().flatMap(MemberState::status).orElseThrow().header();
+        if (!listed && data.filter(found -> outranks(found, state)).isPresent()) {
+            return others.exclusions().include(leaving.managed().orElseThrow())
+                    ? Optional.empty()
+                    : Optional.of(new StepState.Blocked(
+                            "%s has the data of a larger cluster than the one that responds, so it has writes that would be lost"
+                                    .formatted(leaving.name()),
+                            choice(leaving, cluster)));
+        }
         // A member that was reset and runs alone looks like the majority if the others are down or refuse this user.
         Optional<Lead> ahead = data.filter(found -> found.startable()
                         && found.voters() > (listed ? 1 : state.members().size()))

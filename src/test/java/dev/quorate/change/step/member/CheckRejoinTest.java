@@ -3,16 +3,29 @@ package dev.quorate.change.step.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.LogEnd;
+import dev.quorate.format.datadir.LogPosition;
+import dev.quorate.format.datadir.MemberDatabase;
+import dev.quorate.format.datadir.MemberLog;
+import dev.quorate.format.store.StoredCluster;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.GuardTrial;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CheckRejoinTest {
 
@@ -99,6 +112,33 @@ class CheckRejoinTest {
                 });
         assertThat(new CheckRejoin(leaving, others, false, OwnWrites.DISCARD).inspect())
                 .isInstanceOf(StepState.Done.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 500, true", "1, 500, false", "5, 1000000000, false"})
+    void theRevisionOfALoneMemberDoesNotDecideOverTheWritesOfTheClusterThatItHasLeft(
+            long own, long lone, boolean refused) throws Exception {
+        var trial = new GuardTrial();
+        trial.withData(() -> Optional.of(dataOfThree(own)));
+        var header = new ResponseHeader(FakeCluster.CLUSTER, 2, lone, 3);
+        RunningCluster alone = LivingMembers.living(new FakeCluster("http://e2")
+                .member(2, "etcd2", "http://e2")
+                .answering("http://e2", new EndpointStatus(header, "3.5.30", 1, 1, 2, 100, 3, 100, false, List.of())));
+
+        assertThat(new CheckRejoin(new JoiningMember(trial.node()), alone, true, OwnWrites.KEEP).inspect())
+                .isInstanceOf(refused ? StepState.Blocked.class : StepState.Done.class);
+    }
+
+    private static DataDirectory dataOfThree(long revision) {
+        List<Member> members = LongStream.rangeClosed(1, 3)
+                .mapToObj(id -> new Member(id, "etcd" + id, List.of(), List.of(), false))
+                .toList();
+        var stored = new StoredCluster(Optional.empty(), 9, 2, members, false, List.of(), Map.of(), List.of(), 0, 0);
+        var end = new LogEnd(Path.of("0.wal"), 0, 0);
+        return new DataDirectory(
+                new MemberLog(1, FakeCluster.CLUSTER + 1, new LogPosition(2, 9), 2, 1, 9, false, end, Optional.empty()),
+                Optional.of(new MemberDatabase(revision, Optional.empty(), 20_000, stored)),
+                Optional.empty());
     }
 
     private StepState check(String leaving) throws InterruptedException {
