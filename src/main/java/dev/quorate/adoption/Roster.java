@@ -44,6 +44,9 @@ record Roster(List<Installed> found) {
                 .filter(members ->
                         !pods || members.stream().filter(Member::started).count() > 1 || found.size() == 1)
                 .findFirst()
+                .map(members -> members.stream()
+                        .map(entry -> withOwnName(entry, members))
+                        .toList())
                 .orElse(List.of());
         Stream<Member> own = found.stream()
                 .flatMap(each -> listed.stream()
@@ -55,6 +58,20 @@ record Roster(List<Installed> found) {
                 listed,
                 Stream.concat(own, initialCluster()).toList(),
                 listed.stream().filter(entry -> mayBeLeftOver(entry, listed)).toList());
+    }
+
+    /** A copy of a member's data announces its own name. It must not stand in for that member, whose host may have later writes. */
+    private Member withOwnName(Member entry, List<Member> listed) {
+        boolean elsewhere = found.stream().noneMatch(etcd -> etcd.isAt(entry))
+                && found.stream()
+                        .anyMatch(etcd -> etcd.hasIdOf(entry) && etcd.name().equals(entry.name()));
+        return initialCluster()
+                .filter(known -> elsewhere && known.peerUrls().equals(entry.peerUrls()))
+                .map(Member::name)
+                .filter(name -> listed.stream().map(Member::name).noneMatch(name::equals))
+                .findFirst()
+                .map(entry::withName)
+                .orElse(entry);
     }
 
     /** The data of the cluster that has had writes, and that most hosts have. The positions of two clusters cannot be compared. */

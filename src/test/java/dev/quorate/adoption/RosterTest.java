@@ -65,6 +65,7 @@ class RosterTest {
         var found = new Installed(copy.reached(), copy.member(), copy.version(), Optional.of(data), copy.addresses());
 
         assertThat(new Roster(List.of(found)).hints()).containsOnly("10.0.0.1");
+        assertThat(new Roster(List.of(found)).missing()).containsExactly(NodeSpec.of("a", "10.0.0.1"));
     }
 
     @Test
