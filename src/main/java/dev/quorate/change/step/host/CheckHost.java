@@ -1,5 +1,6 @@
 package dev.quorate.change.step.host;
 
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.cluster.node.ConfiguredMember;
 import dev.quorate.cluster.node.HostNeeds;
 import dev.quorate.cluster.node.MemberMove;
@@ -169,11 +170,23 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
         Listeners listeners = Listeners.of(node.host());
         List<URI> taken =
                 node.listenAddresses().stream().filter(listeners::taken).toList();
-        if (!taken.isEmpty()) {
-            // Before a member has joined, a unit with its name runs another etcd.
-            listeners
-                    .holdersBesides(node.joined() ? Optional.of(node.service()) : Optional.empty(), taken)
-                    .ifPresent(holders -> judgePorts(verdict, taken, holders));
+        if (taken.isEmpty()) {
+            return;
+        }
+        // Before a member has joined, a unit with its name runs another etcd.
+        Optional<Set<Holder>> holders =
+                listeners.holdersBesides(node.joined() ? Optional.of(node.service()) : Optional.empty(), taken);
+        if (holders.isPresent() && !node.joined() && hasStartedMeanwhile()) {
+            judgeOwner(verdict, ConfiguredMember.at(node));
+        } else {
+            holders.ifPresent(found -> judgePorts(verdict, taken, found));
+        }
+    }
+
+    /** A service that keeps failing is restarted at any moment, and is then judged like one that was found running. */
+    private boolean hasStartedMeanwhile() throws InterruptedException {
+        try (var _ = ReadScope.unremembered()) {
+            return node.status().alive();
         }
     }
 

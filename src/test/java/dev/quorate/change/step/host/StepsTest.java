@@ -8,7 +8,9 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.HostFacts;
 import dev.quorate.adapter.remote.ReadOnlyHost;
+import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.change.step.certificate.DistributeCertificates;
 import dev.quorate.change.step.member.MoveDataAside;
@@ -33,6 +35,7 @@ import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.TestNode;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,6 +87,24 @@ class StepsTest {
                 .isEqualTo(StepState.blocked(
                         "another process is listening on 10.0.0.1:2379: etcd (pid 812, unit etcd.service)",
                         "stop it with 'systemctl disable --now etcd.service', or choose a different port"));
+    }
+
+    @Test
+    void aServiceThatIsRestartedDuringTheCheckIsNoOtherProcess() throws Exception {
+        host.answeringBeginning("sh -c 'for inode", "812 etcd.service etcd\n");
+        listening("00000000:094B 00000000:0000 0A 00000000:00000000 00:00000000 00000000 0 0 4711");
+        Host restarting = (Host) Proxy.newProxyInstance(
+                Host.class.getClassLoader(), new Class<?>[] {Host.class}, (_, method, arguments) -> {
+                    if (arguments != null
+                            && arguments[0] instanceof ShellCommand command
+                            && command.line().startsWith("sh -c 'for inode")) {
+                        host.withService(node().service(), ServiceStatus.State.RUNNING);
+                    }
+                    return method.invoke(host, arguments);
+                });
+
+        assertThat(new CheckHost(node(restarting, false), HostNeeds.NONE).inspect())
+                .isInstanceOf(StepState.Done.class);
     }
 
     @Test
