@@ -181,10 +181,13 @@ record MemberCommands(
     }
 
     private Supplier<Optional<String>> nameOf(long id) {
-        return () -> membership().list(false).members().stream()
-                .filter(member -> member.id() == id)
-                .map(Member::name)
-                .findFirst();
+        return () -> {
+            List<Member> listed = membership().list(false).members();
+            return listed.stream()
+                    .filter(member -> member.id() == id && !member.sharesName(listed))
+                    .map(Member::name)
+                    .findFirst();
+        };
     }
 
     private Membership membership() {

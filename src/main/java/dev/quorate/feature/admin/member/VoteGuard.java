@@ -181,9 +181,10 @@ record VoteGuard(Connections connections) {
                     "cannot remove " + leaving.name() + " because it is the only voting member; nothing was changed",
                     "add another member first; to give up the whole cluster, stop this member instead");
         }
-        String consequence =
-                leaving.name() + " will be permanently removed from the cluster. Afterwards, " + counted(after);
-        new Confirmation(invocation).atTerminal(new Risk.Loss(consequence, leaving.name()));
+        String name =
+                leaving.member().sharesName(state.listed()) ? leaving.member().hexId() : leaving.name();
+        String consequence = name + " will be permanently removed from the cluster. Afterwards, " + counted(after);
+        new Confirmation(invocation).atTerminal(new Risk.Loss(consequence, name));
     }
 
     private static Optional<MemberState> member(Optional<ClusterState> state, long id) {

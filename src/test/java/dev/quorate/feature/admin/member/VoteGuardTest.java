@@ -53,6 +53,16 @@ class VoteGuardTest {
     }
 
     @Test
+    void asksForTheIdOfAMemberWhoseNameIsShared() throws Exception {
+        cluster.member(0xab, "etcd2", "m5");
+        FakeInvocation invocation = line().atTerminal().typing("ab");
+
+        guard().beforeRemoving(invocation, 0xab);
+
+        assertThat(invocation.notes()).singleElement().asString().startsWith("ab will be permanently removed");
+    }
+
+    @Test
     void aRemovalIsSentToAMemberThatStays() throws Exception {
         cluster = new FakeCluster("m1", "m2")
                 .member(1, "etcd1", "m1")
