@@ -44,7 +44,7 @@ final class CopyDetectors {
         }
         if (original.findings().isPresent()
                 && !(original.hasUsableData() && original.hasDataOf(entry.member(), state))) {
-            return Optional.of(withoutOriginal(other.get(), name, entry, state));
+            return Optional.of(withoutOriginal(original, other.get(), name, entry, state));
         }
         return Optional.of(evidence.settings()
                 .effective(member, Setting.NAME)
@@ -55,7 +55,11 @@ final class CopyDetectors {
 
     /** Only a member that starts with its own data corrects its entry. Any other gets a new entry when it joins again. */
     private static Problem withoutOriginal(
-            MemberEvidence other, OverwrittenName name, MemberState entry, ClusterState state) {
+            MemberEvidence original,
+            MemberEvidence other,
+            OverwrittenName name,
+            MemberState entry,
+            ClusterState state) {
         boolean runs = other.hasDataOf(entry.member(), state) && other.runsOrRestarts();
         return Problem.of(
                 ClusterCondition.DEGRADED,
@@ -65,6 +69,7 @@ final class CopyDetectors {
                                 ? stop(repairs, other)
                                 : repairs.members()
                                         .removeForNow(
+                                                original,
                                                 entry.member().hexId(),
                                                 "removes the entry of %s, which has the name of %s"
                                                         .formatted(name.member(), name.other())))));

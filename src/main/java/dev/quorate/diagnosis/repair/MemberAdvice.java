@@ -317,13 +317,17 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
 
     /** Older releases refuse to add a member while a voter is down, so none could be replaced. */
     private Advice removeFirst(MemberEvidence member) {
-        Advice remove = removeForNow(member.name(), "etcd refuses to add a member while " + member.name() + " is down");
-        return evidence.conditionOf(member) == MemberCondition.HOST_SILENT
-                ? repairs.ifLost(remove, List.of(member.name()))
-                : remove.onlyIf(Precondition.Kind.LOG_GONE, lackingLog(List.of(member)));
+        return removeForNow(member, member.name(), "etcd refuses to add a member while " + member.name() + " is down");
     }
 
-    public Advice removeForNow(String member, String why) {
+    /** Only if the data of {@code member} cannot come back. Its {@code entry} is given by name or by ID. */
+    public Advice removeForNow(MemberEvidence member, String entry, String why) {
+        return evidence.conditionOf(member) == MemberCondition.HOST_SILENT
+                ? repairs.ifLost(removeForNow(entry, why), List.of(member.name()))
+                : removeForNow(entry, why).onlyIf(Precondition.Kind.LOG_GONE, lackingLog(List.of(member)));
+    }
+
+    private Advice removeForNow(String member, String why) {
         return repairs.step(
                 Action.REMOVE_MEMBER, List.of(member), why + "; the member's files are kept, and it joins again later");
     }
