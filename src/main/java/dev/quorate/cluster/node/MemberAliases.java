@@ -1,10 +1,12 @@
 package dev.quorate.cluster.node;
 
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +19,29 @@ public record MemberAliases(Optional<ClusterSpec> cluster) {
 
     public ProbeResult addTo(ProbeResult result) {
         return result instanceof ClusterState state && !state.behindProxy()
-                ? state.withMembers(each -> each.withAlias(of(each.member(), state.listed())))
+                ? state.withMembers(each ->
+                        each.withAlias(originalOf(each).orElseGet(() -> of(each.member(), state.listed()))))
                 : result;
+    }
+
+    /** The member that answers on the host of the peer URL of {@code state}, if a copy of its data has announced itself in that entry. */
+    private Optional<String> originalOf(MemberState state) {
+        Member entry = state.member();
+        Optional<NodeSpec> copy = cluster.flatMap(spec -> spec.member(entry.name()));
+        Optional<Endpoint> answered = state.status().flatMap(_ -> state.endpoint());
+        return byPeerUrl(entry)
+                .filter(original -> copy.isPresent() && !copy.get().equals(original))
+                .filter(original -> answered.filter(at ->
+                                original.isAt(at.host()) && !entry.clientUrls().contains(at.text()))
+                        .isPresent())
+                .map(NodeSpec::name);
+    }
+
+    private Optional<NodeSpec> byPeerUrl(Member entry) {
+        return cluster.stream()
+                .flatMap(spec -> spec.members().stream()
+                        .filter(member -> entry.peerUrls().contains(new MemberUrls(spec).advertisePeers(member))))
+                .findFirst();
     }
 
     /**
@@ -45,11 +68,8 @@ public record MemberAliases(Optional<ClusterSpec> cluster) {
         if (!isUnclear(entry, listed)) {
             return "";
         }
-        return cluster.stream()
-                .flatMap(spec -> spec.members().stream()
-                        .filter(member -> entry.peerUrls().contains(new MemberUrls(spec).advertisePeers(member))))
+        return byPeerUrl(entry)
                 .map(NodeSpec::name)
-                .findFirst()
                 .or(() -> onItsHost(entry))
                 .orElse(entry.sharesName(listed) && isNeeded(entry, listed) ? entry.hexId() : "");
     }

@@ -7,6 +7,7 @@ import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.membership.OverwrittenName;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.RosterRow;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
@@ -50,7 +51,19 @@ final class CopyDetectors {
                 .effective(member, Setting.NAME)
                 .filter(own -> own.value().equals(name.other()))
                 .map(own -> misnamed(member, own, restart(entry, state)))
-                .orElseGet(() -> byDataOf(other.get(), name, entry, state)));
+                .orElseGet(
+                        () -> byDataOf(other.get(), name, entry, state, servesInPlaceOf(evidence, original, entry))));
+    }
+
+    /** Whether {@code entry} has the peer URL of {@code original}, and serves although that has no process. */
+    private static boolean servesInPlaceOf(ClusterEvidence evidence, MemberEvidence original, MemberState entry) {
+        return entry.healthy()
+                && original.host().isPresent()
+                && !original.hasProcess()
+                && new RosterRow(evidence, original)
+                        .peerUrl()
+                        .filter(url -> entry.member().peerUrls().contains(url.text()))
+                        .isPresent();
     }
 
     /** Only a member that starts with its own data corrects its entry. Any other gets a new entry when it joins again. */
@@ -75,9 +88,11 @@ final class CopyDetectors {
                                                         .formatted(name.member(), name.other())))));
     }
 
-    /** Only the data of {@code other}, or its answer under its own ID, shows whether it is a copy. */
-    private static Problem byDataOf(MemberEvidence other, OverwrittenName name, MemberState entry, ClusterState state) {
-        if (other.hasCopiedData() || other.hasDataOf(entry.member(), state)) {
+    /** Only the data of {@code other}, or the ID under which it answers, shows whether it is a copy. */
+    private static Problem byDataOf(
+            MemberEvidence other, OverwrittenName name, MemberState entry, ClusterState state, boolean displaced) {
+        boolean answersForIt = displaced && other.state().equals(Optional.of(entry));
+        if (answersForIt || other.hasCopiedData() || other.hasDataOf(entry.member(), state)) {
             String text = "%s, and %s has the data of %s".formatted(name.text(), name.other(), name.member());
             return Problem.of(
                     ClusterCondition.DEGRADED,

@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.model.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -255,13 +256,16 @@ public record ClusterState(
 
     /**
      * Whether {@code member} is listed with the name and the client URLs of another, which was started with a copy of its data. Only the
-     * aliases of a diagnosis show which of the two entries that is.
+     * aliases of a diagnosis show that. The copy may have no entry of its own.
      */
     public boolean isOverwritten(MemberState member) {
         Member entry = member.member();
+        boolean onlyEntry = NodeSpec.isValidName(entry.name()) && !entry.sharesName(listed());
         return !member.name().equals(entry.name())
-                && members.stream()
-                        .anyMatch(other -> other.name().equals(entry.name()) && entry.isAnnouncedLike(other.member()));
+                && (onlyEntry
+                        || members.stream()
+                                .anyMatch(other ->
+                                        other.name().equals(entry.name()) && entry.isAnnouncedLike(other.member())));
     }
 
     /** Whether the member list is known to be out of date. A member that it shows as unstarted may then be running. */

@@ -8,18 +8,22 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.data.MemberData;
 import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.RunReports;
 import dev.quorate.cluster.node.SampleFacts;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.MemberInstallation;
+import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.store.StoredCluster;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.FakeHost;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StartRulesTest {
 
@@ -275,6 +281,41 @@ class StartRulesTest {
 
             assertThat(diagnosis.next()).startsWith("member remove 1 ");
         }
+    }
+
+    @Test
+    void anOverwrittenEntryIsNotRemovedUnaskedIfTheLogOfItsMemberMayBeUnmounted() {
+        var ofFirst = SampleFacts.of(HostFact.Kind.COPIED_DATA, "/data has the data of etcd1", "");
+        Diagnosis diagnosis = new BrokenCluster()
+                .withoutLog()
+                .serving()
+                .serving()
+                .serving()
+                .stopped(blocked(MemberFixtures.dataAt(1, 10, 10), ofFirst))
+                .withFirstNameOverwritten()
+                .diagnosis();
+
+        assertThat(diagnosis.advice())
+                .filteredOn(step -> step.action() == Action.REMOVE_MEMBER)
+                .singleElement()
+                .matches(Advice::conditional);
+        assertThat(diagnosis.advice().getFirst().action()).isEqualTo(Action.MOUNT_LOG);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"https://10.0.0.3:2380, true", "https://10.0.0.1:2380, false"})
+    void aMemberThatServesAtThePeerUrlOfAStoppedOneWithItsIdIsACopy(String listed, boolean copy) {
+        BrokenCluster cluster = new BrokenCluster()
+                .serving()
+                .serving()
+                .unlisted(MemberFixtures.findings(MemberFixtures.dataAt(1, 10, 10), "", List.of()))
+                .withFirstPeerUrl(listed);
+        cluster.runs = new RunEvidence(
+                RunReports.NONE, Optional.of(ClusterSpec.of("prod", List.of(NodeSpec.of("etcd3", "10.0.0.3")))));
+
+        assertThat(cluster.diagnosis().reasons().stream()
+                        .anyMatch(text -> text.contains("etcd1 has the data of etcd3")))
+                .isEqualTo(copy);
     }
 
     @Test
