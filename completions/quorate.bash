@@ -282,8 +282,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'cluster up')
-        flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --passphrase-file --passphrase-env --option --start-only --update-file --approve)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '--option=' '--approve=' '1=live')
+        flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --passphrase-file --passphrase-env --option --start-only --member --update-file --approve)
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '--option=' '--member=live' '--approve=' '1=live')
         ;;
     'cluster drift')
         flags=(--file --sudo-password-file --sudo-password-env --full)

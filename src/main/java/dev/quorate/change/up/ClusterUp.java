@@ -97,7 +97,7 @@ public record ClusterUp(List<NodeSpec> added, PlanOptions options, Ending ending
                 .filter(this::onlyStartsBeside)
                 .findFirst();
         if (first.isPresent()) {
-            return new StartStoppedMembers(ending).before(first.get(), cluster);
+            return new StartStoppedMembers(Set.of(), ending).before(first.get(), cluster);
         }
         ClusterStages stages = new ClusterStages(cluster, options);
         return MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE)

@@ -27,13 +27,15 @@ import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Starts the members that are down with the files that they have, and changes nothing else. It needs neither a quorum nor all hosts.
  *
+ * @param only the members to start; empty for all
  * @param ending runs when they serve
  */
-public record StartStoppedMembers(ClusterUp.Ending ending) implements ClusterOperation {
+public record StartStoppedMembers(Set<String> only, ClusterUp.Ending ending) implements ClusterOperation {
 
     @Override
     public boolean isRepair() {
@@ -42,7 +44,7 @@ public record StartStoppedMembers(ClusterUp.Ending ending) implements ClusterOpe
 
     @Override
     public String name() {
-        return "cluster up --start-only";
+        return "cluster up --start-only" + RepairMembers.flags(only);
     }
 
     @Override
@@ -65,16 +67,20 @@ public record StartStoppedMembers(ClusterUp.Ending ending) implements ClusterOpe
         List<NodeLayout> members = cluster.current().stream()
                 .filter(member -> !left.contains(member.name()))
                 .toList();
-        List<Node> nodes = members.stream().map(NodeLayout::asInstalled).toList();
+        List<Node> peers = members.stream().map(NodeLayout::asInstalled).toList();
+        List<NodeLayout> named = members.stream()
+                .filter(member -> only.isEmpty() || only.contains(member.name()))
+                .toList();
+        List<Node> nodes = named.stream().map(NodeLayout::asInstalled).toList();
         OperationTools tools = cluster.tools();
         return List.of(
                 new ClusterStages(cluster.only(members), PlanOptions.NONE).checkRecord(),
-                Stage.eachInTurn(nodes, node -> StartMember.among(nodes, node, cluster.etcd())),
+                Stage.eachInTurn(nodes, node -> StartMember.among(peers, node, cluster.etcd())),
                 Stage.of(new AwaitHealthy(
                                 cluster.name(),
                                 nodes,
                                 tools.clients(),
-                                cluster.etcd(members).settings(),
+                                cluster.etcd(named).settings(),
                                 tools.polling()))
                         .onlyIf(!nodes.isEmpty()));
     }
@@ -99,12 +105,12 @@ public record StartStoppedMembers(ClusterUp.Ending ending) implements ClusterOpe
 
     @Override
     public boolean needs(NodeSpec member, KnownCluster cluster) {
-        return false;
+        return only.contains(member.name());
     }
 
     @Override
     public boolean succeedsWithout(NodeSpec member) {
-        return true;
+        return !only.contains(member.name());
     }
 
     @Override

@@ -122,9 +122,9 @@ public enum Action {
     FINISH_CREATION(
             onCluster("cluster up"),
             "finishes creating the cluster; if the data has another origin, this creates an empty cluster"),
-    START_MEMBERS(onCluster("cluster up").and("{2}"), "starts the stopped members{0}; {loss}{1}"),
+    START_MEMBERS(onCluster("cluster up").and("{1}{2}"), "starts the stopped members; {loss}{0}"),
     CONFIGURE_MEMBERS(
-            onCluster("cluster up"),
+            onCluster("cluster up").and("{0}"),
             "rewrites the configuration of {members} from the cluster file, and restarts etcd; {loss}"),
     CORRECT_MEMBERS(
             onCluster("cluster up").and("{0}"), "corrects the settings of {members}, and restarts etcd; {loss}"),

@@ -67,7 +67,7 @@ final class LostDataDetectors {
         String effect = "creates a new cluster from the data of " + best.name() + ", and raises the revision";
         return rebuild.startHosts()
                 .or(rebuild.orRestore(rebuild.continueFrom(best.name(), effect, loss), data))
-                .or(repairs.step(Action.START_MEMBERS, "", "", MemberAdvice.START_ONLY)
+                .or(repairs.step(Action.START_MEMBERS, "", MemberAdvice.START_ONLY, "")
                         .losing(loss)
                         .onlyIf(Precondition.Kind.RESET_ON_PURPOSE));
     }

@@ -45,9 +45,11 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
 
     private static final String START_ONLY = "start-only";
 
+    private static final String MEMBER = "member";
+
     /** Flags that change the repair. Others, such as {@code --yes}, do not make it another command. */
     private static final Set<String> DECISIVE =
-            Set.of("from", "without", "host", "hosts", "in-place", "rev", "user", START_ONLY);
+            Set.of("from", "without", "host", "hosts", "in-place", "rev", "user", MEMBER, START_ONLY);
 
     /**
      * The commands whose last run has failed, if nothing has changed the cluster since. The newest comes first.
@@ -57,8 +59,12 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
     public static List<FailedRepair> in(
             List<AuditEntry> log, ClusterEvidence evidence, Instant now, CommandParser parser, List<String> advised) {
         Function<AuditEntry, List<String>> same = run -> advised.stream()
-                .filter(command -> meaning(parser, command, run)
-                        .equals(meaning(parser, run.event().text(), run)))
+                .filter(command -> {
+                    Optional<CommandParser.Command> wanted = meaning(parser, command, run);
+                    Optional<CommandParser.Command> ran =
+                            meaning(parser, run.event().text(), run);
+                    return ran.equals(wanted) || ran.equals(wanted.map(FailedRepair::onAllMembers));
+                })
                 .toList();
         List<AuditEntry> own = log.stream()
                 .filter(entry -> entry.cluster().equals(evidence.cluster()))
@@ -206,6 +212,12 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
             arguments.removeIf(run.cluster()::equals);
             return new CommandParser.Command(command.name(), arguments, flags);
         });
+    }
+
+    private static CommandParser.Command onAllMembers(CommandParser.Command command) {
+        Map<String, List<String>> flags = new HashMap<>(command.flags());
+        flags.remove(MEMBER);
+        return new CommandParser.Command(command.name(), command.arguments(), flags);
     }
 
     /** Whether {@code command} is the same repair. */

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.step.member.OwnWrites;
+import dev.quorate.change.up.RepairMembers;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Loss;
@@ -130,13 +131,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                 && members.stream()
                         .anyMatch(member ->
                                 member.misconfigured() || member.findings().isEmpty());
-
-        // 'cluster up' restarts no member after it has failed to start another.
-        boolean blocked = members.stream().anyMatch(MemberEvidence::hasProcess)
-                && evidence.quorum()
-                && !evidence.members(MemberCondition::needsData).isEmpty();
-        if ((!ours || blocked)
-                && rows.stream().noneMatch(row -> row.wrongSettings().isEmpty())) {
+        if (!ours && rows.stream().noneMatch(row -> row.wrongSettings().isEmpty())) {
             return rows.stream().map(this::rewriteByHand).toList();
         }
         List<MemberEvidence> running = rows.stream()
@@ -154,8 +149,24 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
         boolean serving = running.stream().anyMatch(member -> evidence.conditionOf(member) != MemberCondition.RUNS);
         return List.of(
                 outage || serving
-                        ? repairs.step(Action.CORRECT_MEMBERS, names, outage ? " --allow-outage" : "")
-                        : repairs.step(Action.CONFIGURE_MEMBERS, names));
+                        ? repairs.step(Action.CORRECT_MEMBERS, names, only(members) + (outage ? " --allow-outage" : ""))
+                        : repairs.step(Action.CONFIGURE_MEMBERS, names, only(members)));
+    }
+
+    /**
+     * The flags that limit {@code cluster up} to {@code meant}, and to those that a quorum may need. It would otherwise restart other
+     * members too, or fail on them. An unfinished change needs the whole command.
+     */
+    private String only(List<MemberEvidence> meant) {
+        List<String> names = evidence.names(member -> meant.contains(member)
+                || (!evidence.quorum()
+                        && member.host().isPresent()
+                        && evidence.conditionOf(member).canVote()
+                        && (!member.hasProcess() || member.keepsFailing() || member.misconfigured())));
+        return names.size() < evidence.members().size()
+                        && evidence.records().unfinished().isEmpty()
+                ? RepairMembers.flags(names)
+                : "";
     }
 
     private Advice rewriteByHand(RosterRow row) {
@@ -170,7 +181,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
     private Advice notTakingPart(MemberEvidence member) {
         List<String> name = List.of(member.name());
         if (member.misconfigured()) {
-            return repairs.step(Action.CONFIGURE_MEMBERS, name);
+            return repairs.step(Action.CONFIGURE_MEMBERS, name, only(List.of(member)));
         }
         if (member.keepsFailing() && member.known().isPresent()) {
             return start(member); // it has a process only for a moment
@@ -262,7 +273,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                 continue;
             }
             if (joining.indexOf(member) == 0) {
-                steps.addAll(correct(unreachablePeers()));
+                steps.addAll(correct(unreachable()));
                 blocking.stream().map(this::removeUnstarted).forEach(steps::add);
                 joining.stream()
                         .skip(1)
@@ -275,12 +286,14 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
         return steps;
     }
 
-    /** etcd adds no member while one that serves is not connected to all others. */
-    private List<MemberEvidence> unreachablePeers() {
+    /** etcd adds no member while one that serves is not connected to all others, and no guard counts a vote that it cannot see. */
+    private List<MemberEvidence> unreachable() {
         return RosterRow.all(evidence)
-                .filter(row -> evidence.conditionOf(row.member()) == MemberCondition.SERVES
-                        && row.isMisplaced()
-                        && row.concernsPeers())
+                .filter(row -> switch (evidence.conditionOf(row.member())) {
+                    case SERVES -> row.concernsPeers() && row.isMisplaced();
+                    case UNSEEN -> row.isMisplaced();
+                    default -> false;
+                })
                 .map(RosterRow::member)
                 .toList();
     }
@@ -334,20 +347,18 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
 
     /**
      * Advice to start the stopped members with the files that they have. Only if one of them cannot start with those is the cluster file
-     * applied. The advice says so if its command will fail for other members.
+     * applied.
      */
     public Advice startStopped() {
         List<MemberEvidence> stopped = evidence.members(MemberCondition.STOPPED::equals);
-        boolean applies = stopped.stream().anyMatch(evidence::needsNewFiles);
-        List<String> others = evidence.names(member ->
-                applies ? joinsAgain(member) : evidence.conditionOf(member).needsData() && member.listed());
-        String rest = others.isEmpty() ? "" : ", then reports an error about " + String.join(", ", others);
+        List<String> names = MemberEvidence.names(stopped);
+        if (stopped.stream().anyMatch(evidence::needsNewFiles)) {
+            return repairs.step(Action.START_MEMBERS, names, notLasting() + applying(stopped), "", only(stopped));
+        }
+        boolean failsOnOthers =
+                evidence.members(MemberCondition::needsData).stream().anyMatch(MemberEvidence::listed);
         return repairs.step(
-                Action.START_MEMBERS,
-                MemberEvidence.names(stopped),
-                rest,
-                notLasting() + (applies ? applying(stopped) : ""),
-                applies ? "" : START_ONLY);
+                Action.START_MEMBERS, names, notLasting(), START_ONLY, failsOnOthers ? RepairMembers.flags(names) : "");
     }
 
     /** Without a quorum. etcd's check at the start fails if any running member differs, so one member can keep the majority down. */

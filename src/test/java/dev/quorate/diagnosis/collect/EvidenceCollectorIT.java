@@ -62,12 +62,12 @@ class EvidenceCollectorIT {
         expect(ClusterCondition.DEGRADED, "member replace etcd3");
 
         kill("etcd2");
-        expect(ClusterCondition.STOPPED, "cluster up --start-only");
+        expect(ClusterCondition.STOPPED, "cluster up --start-only --member etcd2");
 
         Path configuration = cluster.host("etcd2").root().resolve("etc/etcd/etcd.conf.yml");
         String before = Files.readString(configuration);
         Files.writeString(configuration, before + "no-such-setting: 1\n");
-        expect(ClusterCondition.STOPPED, "cluster up --start-only");
+        expect(ClusterCondition.STOPPED, "cluster up --start-only --member etcd2");
         Files.writeString(configuration, before);
 
         loseData("etcd2");

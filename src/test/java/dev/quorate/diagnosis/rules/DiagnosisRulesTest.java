@@ -129,7 +129,7 @@ class DiagnosisRulesTest {
                         .withoutData()
                         .withoutData(),
                 ClusterCondition.STOPPED,
-                "cluster up prod --start-only");
+                "cluster up prod --start-only --member etcd1 --member etcd2");
     }
 
     @Test

@@ -103,7 +103,11 @@ class DryRunRulesTest {
     void theNextStepIsTriedIfTheFirstHasNothingToDo() {
         BrokenCluster two = new BrokenCluster().stopped(2, 9).stopped(2, 9).withoutData();
 
-        assertThat(assess(two, Map.of("cluster up prod --start-only", DryRunResult.NO_CHANGE))
+        assertThat(assess(
+                                two,
+                                Map.of(
+                                        "cluster up prod --start-only --member etcd1 --member etcd2",
+                                        DryRunResult.NO_CHANGE))
                         .untriedCommands())
                 .containsExactly("member replace etcd3 prod");
     }

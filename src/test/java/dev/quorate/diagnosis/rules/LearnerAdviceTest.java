@@ -58,7 +58,7 @@ class LearnerAdviceTest {
                         .asLearner()
                         .diagnosis()
                         .next())
-                .isEqualTo("cluster up prod --start-only, then member replace etcd3 prod");
+                .isEqualTo("cluster up prod --start-only --member etcd4, then member replace etcd3 prod");
     }
 
     @Test

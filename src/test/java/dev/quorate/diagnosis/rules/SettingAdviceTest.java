@@ -411,7 +411,25 @@ class SettingAdviceTest {
         assertThat(DiagnosisRules.assess(cluster.evidence().with(local))
                         .diagnosis()
                         .steps())
+                .extracting(Advice::command)
+                .containsExactly("cluster up prod --member etcd1 --allow-outage", "member replace etcd3 prod");
+    }
+
+    @Test
+    void aMemberThatCannotBeSeenIsCorrectedBeforeAnotherMemberJoins() {
+        var edited = MemberFixtures.findings(
+                MemberFixtures.data(2, 9, Optional.empty()), "", List.of("etcd's configuration"));
+        BrokenCluster cluster =
+                new BrokenCluster().serving().unanswering(edited).damaged().deciding();
+        cluster.runs = new RunEvidence(
+                RunReports.NONE, Optional.of(ClusterSpec.of("prod", List.of(NodeSpec.of("etcd2", "10.0.0.2")))));
+        var plain =
+                new SettingComparison(List.of(member("etcd2", "listen-client-urls", "http://10.0.0.2:2379")), Map.of());
+
+        assertThat(DiagnosisRules.assess(cluster.evidence().with(plain))
+                        .diagnosis()
+                        .steps())
                 .extracting(Advice::action)
-                .containsExactly(Action.CHANGE_SETTING, Action.REPLACE_MEMBER);
+                .containsExactly(Action.CORRECT_MEMBERS, Action.REBUILD_MEMBER);
     }
 }

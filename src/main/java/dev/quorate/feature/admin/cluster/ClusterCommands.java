@@ -11,6 +11,7 @@ import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.runner.RollingChange;
 import dev.quorate.change.tls.TurnOnTls;
 import dev.quorate.change.up.ClusterUp;
+import dev.quorate.change.up.RepairMembers;
 import dev.quorate.change.up.StartStoppedMembers;
 import dev.quorate.change.view.DriftView;
 import dev.quorate.change.view.PlanHash;
@@ -37,6 +38,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** {@code cluster plan}, {@code up}, {@code drift}, {@code restart}, {@code guard} and {@code down}. */
@@ -49,6 +51,10 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
             "member",
             ValueTypes.TEXT.named("name").completing(CompletionKind.HOST),
             "restarts only this member; can be repeated");
+    private static final Flag<List<String>> ONLY = Flag.repeated(
+            "member",
+            ValueTypes.TEXT.named("name").completing(CompletionKind.HOST),
+            "repairs only this member, and applies no edit of the cluster file; can be repeated");
     private static final Flag<Boolean> PURGE = Flag.bool("purge", "deletes the members' data permanently");
     private static final Flag<Optional<String>> MEMBER = Flag.optional(
             "member",
@@ -81,7 +87,7 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
                                 RollingFlags.OUTAGE,
                                 PassphraseFlags.FILE,
                                 PassphraseFlags.ENVIRONMENT)
-                        .flags(OptionChange.FLAG, START_ONLY, UPDATE_FILE, PlanHash.APPROVE)
+                        .flags(OptionChange.FLAG, START_ONLY, ONLY, UPDATE_FILE, PlanHash.APPROVE)
                         .details(ClusterHelp.UP)
                         .runs(this::up),
                 command(changes.choice(), "drift", "Shows where the hosts differ from the cluster file", Effect.READS)
@@ -201,16 +207,23 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
             setOptions(invocation, cluster);
         } else if (invocation.get(UPDATE_FILE)) {
             changes.operations().get().run(invocation, cluster, new UpdateFromHosts());
-        } else if (invocation.get(START_ONLY)) {
-            changes.operations().get().run(invocation, cluster, new StartStoppedMembers(this::arrive));
+        } else if (invocation.get(START_ONLY) || invocation.given(ONLY)) {
+            changes.operations().get().run(invocation, cluster, repair(invocation, cluster));
         } else {
             ContextGuard.of(changes.contexts().get()).beforeBuilding(invocation, cluster);
             apply(invocation, cluster, orderOf(cluster));
         }
     }
 
+    private ClusterOperation repair(Invocation invocation, KnownCluster cluster) {
+        Set<String> only = invocation.given(ONLY) ? cluster.members(invocation.get(ONLY)) : Set.of();
+        return invocation.get(START_ONLY)
+                ? new StartStoppedMembers(only, this::arrive)
+                : new RepairMembers(new ClusterUp(options(invocation), this::arrive), only);
+    }
+
     private KnownCluster clusterOfUp(Invocation invocation) {
-        boolean applies = !invocation.get(START_ONLY) && !invocation.get(UPDATE_FILE);
+        boolean applies = !invocation.get(START_ONLY) && !invocation.get(UPDATE_FILE) && !invocation.given(ONLY);
         return applies ? changes.choice().draft(invocation) : changes.choice().cluster(invocation);
     }
 
@@ -222,6 +235,10 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
         if (invocation.given(OptionChange.FLAG) && (invocation.get(UPDATE_FILE) || invocation.get(START_ONLY))) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS, "--option cannot be used with --start-only or --update-file");
+        }
+        if (invocation.given(ONLY) && (invocation.get(UPDATE_FILE) || invocation.given(OptionChange.FLAG))) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "--member cannot be used with --option or --update-file");
         }
     }
 

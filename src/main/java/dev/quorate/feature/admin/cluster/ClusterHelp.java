@@ -52,6 +52,8 @@ final class ClusterHelp {
 
         With --start-only, the command only starts the members that are stopped, with the files that they have. That also works while another change is unfinished, and without a quorum.
 
+        With --member, the command works only on that member, so the others may be broken. The member gets the settings that were last applied; edits of the cluster file are not applied.
+
         If the cluster is already running, hosts that are unreachable or unsuitable are skipped, and the other hosts are updated. To create a cluster, all hosts must be available. The exit status is 0 if everything matches the cluster file, and 1 if a step failed. %s""".formatted(STATUSES);
 
     static final String GUARD = """

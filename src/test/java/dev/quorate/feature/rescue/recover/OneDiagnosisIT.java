@@ -46,6 +46,26 @@ class OneDiagnosisIT {
     }
 
     @Test
+    void aMemberIsRepairedBesideOneWithoutDataAndGetsNoEditOfTheFile() throws Exception {
+        start(3);
+        wipe("etcd3");
+        kill("etcd2");
+        all.type("cluster up --start-only --member etcd2 --yes");
+        kill("etcd2");
+        Path configuration = cluster.host("etcd2").root().resolve("etc/etcd/etcd.conf.yml");
+        String applied = Files.readString(configuration);
+        Files.writeString(configuration, applied.replaceFirst("listen-peer-urls: .*", "listen-peer-urls: wrong"));
+        Path file = cluster.known().document().file();
+        Files.writeString(file, Files.readString(file) + "options:\n  max-txn-ops: 256\n");
+
+        all.type("cluster up --member etcd2 --yes");
+
+        assertThat(configuration).hasContent(applied);
+        assertThat(all.agreeOn("degraded", "warning")).containsExactly("member replace etcd3");
+        assertThat(file).content().contains("max-txn-ops");
+    }
+
+    @Test
     @Tag("long")
     void lostMembersAndALostQuorum() throws Exception {
         start(3);
@@ -54,11 +74,11 @@ class OneDiagnosisIT {
         assertThat(all.agreeOn("degraded", "warning")).containsExactly("member replace etcd3");
         kill("etcd2");
         assertThat(all.agreeOn("stopped", "blocker"))
-                .containsExactly("cluster up --start-only", "member replace etcd3");
+                .containsExactly("cluster up --start-only --member etcd2", "member replace etcd3");
         kill("etcd1");
-        assertThat(all.agreeOn("stopped", "blocker"))
-                .containsExactly("cluster up --start-only", "member replace etcd3");
-        all.program().runScript("cluster up --start-only --yes");
+        String start = "cluster up --start-only --member etcd1 --member etcd2";
+        assertThat(all.agreeOn("stopped", "blocker")).containsExactly(start, "member replace etcd3");
+        all.type(start + " --yes");
         follow(all.agreeOn("degraded", "warning"));
 
         addMemberThatNeverStarts();
