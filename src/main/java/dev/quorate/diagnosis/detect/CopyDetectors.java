@@ -168,11 +168,18 @@ final class CopyDetectors {
     }
 
     private static Advice stop(Repairs repairs, MemberEvidence copy) {
+        boolean outage = repairs.evidence()
+                .state()
+                .filter(state -> !QuorumPolicy.mayStop(state, copy.name()).allowed())
+                .isPresent();
         return repairs.machines()
                 .control(
                         "stop",
                         copy.name(),
-                        "stops %s, which runs under the ID of another member".formatted(copy.name()))
+                        "stops %s, which runs under the ID of another member%s"
+                                .formatted(
+                                        copy.name(),
+                                        outage ? "; the cluster is unavailable until that member runs again" : ""))
                 .orElse(repairs.step(Action.STOP_COPY, List.of(copy.name()), ""));
     }
 

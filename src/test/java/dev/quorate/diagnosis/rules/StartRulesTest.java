@@ -319,6 +319,21 @@ class StartRulesTest {
     }
 
     @Test
+    void theStopOfACopyThatTheQuorumNeedsNamesTheOutage() {
+        BrokenCluster cluster = new BrokenCluster()
+                .serving()
+                .serving()
+                .unlisted(MemberFixtures.findings(MemberFixtures.dataAt(1, 10, 10), "", List.of()))
+                .withFirstPeerUrl("https://10.0.0.3:2380");
+        cluster.runs = new RunEvidence(
+                RunReports.NONE,
+                Optional.of(ClusterSpec.of(
+                        "prod", List.of(NodeSpec.of("etcd1", "10.0.0.1"), NodeSpec.of("etcd3", "10.0.0.3")))));
+
+        assertThat(cluster.diagnosis().advice().getFirst().text()).contains("stops etcd1", "unavailable until");
+    }
+
+    @Test
     void aStoredPeerUrlNeedsNoManualStepBeforeARecoveryThatReplacesIt() {
         var stored = SampleFacts.of(HostFact.Kind.STORED_URL, "its data has another peer URL", "update it");
         Diagnosis diagnosis = new BrokenCluster()
