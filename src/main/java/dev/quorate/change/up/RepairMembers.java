@@ -81,6 +81,11 @@ public record RepairMembers(ClusterUp whole, Set<String> members) implements Clu
     }
 
     @Override
+    public boolean keepsRunning(NodeSpec member) {
+        return members.contains(member.name());
+    }
+
+    @Override
     public Optional<Step> check(NodeLayout member, Set<String> unreachable) {
         return members.contains(member.name()) ? whole.check(member, unreachable) : Optional.empty();
     }

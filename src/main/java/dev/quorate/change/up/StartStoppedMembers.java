@@ -114,6 +114,11 @@ public record StartStoppedMembers(Set<String> only, ClusterUp.Ending ending) imp
     }
 
     @Override
+    public boolean keepsRunning(NodeSpec member) {
+        return only.isEmpty() || only.contains(member.name());
+    }
+
+    @Override
     public OperationKind kind() {
         return OperationKind.START;
     }

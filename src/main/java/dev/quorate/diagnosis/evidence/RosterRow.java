@@ -68,6 +68,16 @@ public record RosterRow(ClusterEvidence evidence, MemberEvidence member) {
         return Stream.concat(wrongName().stream(), wrongUrls().stream()).toList();
     }
 
+    /** Whether its files have the right values, and only its process has not read them. */
+    public boolean awaitsRestart() {
+        return evidence.settings().of(member.name()).stream()
+                .flatMap(found -> found.entries().stream())
+                .filter(entry -> entry.status() == SettingEntry.Status.PENDING)
+                .anyMatch(entry -> wrongSettings().stream()
+                        .anyMatch(wrong ->
+                                wrong.setting().equals(entry.setting()) && entry.sameValue(rightValue(wrong))));
+    }
+
     /** Another name may be intended, unless it does not identify the member. */
     private Optional<SettingEntry> wrongName() {
         return evidence.settings()

@@ -126,11 +126,12 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
     private List<Advice> rewrite(List<RosterRow> rows) {
         List<MemberEvidence> members = rows.stream().map(RosterRow::member).toList();
         List<String> names = MemberEvidence.names(members);
-        // If the files are as they should be, the process has its URLs from somewhere else.
+        // If the files are as they should be and were read, the process has its URLs from somewhere else.
         boolean ours = repairs.mayConfigure()
-                && members.stream()
-                        .anyMatch(member ->
-                                member.misconfigured() || member.findings().isEmpty());
+                && rows.stream()
+                        .anyMatch(row -> row.member().misconfigured()
+                                || row.member().findings().isEmpty()
+                                || row.awaitsRestart());
         if (!ours && rows.stream().noneMatch(row -> row.wrongSettings().isEmpty())) {
             return rows.stream().map(this::rewriteByHand).toList();
         }

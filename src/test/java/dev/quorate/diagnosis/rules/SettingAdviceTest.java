@@ -432,4 +432,25 @@ class SettingAdviceTest {
                 .extracting(Advice::action)
                 .containsExactly(Action.CORRECT_MEMBERS, Action.REBUILD_MEMBER);
     }
+
+    @Test
+    void aMemberWhoseFileIsAlreadyCorrectedIsRestarted() {
+        var findings = MemberFixtures.findings(MemberFixtures.data(2, 9, Optional.empty()), "", List.of());
+        BrokenCluster cluster =
+                new BrokenCluster().serving().unanswering(findings).serving();
+        cluster.runs = new RunEvidence(
+                RunReports.NONE, Optional.of(ClusterSpec.of("prod", List.of(NodeSpec.of("etcd2", "10.0.0.2")))));
+        ObservedSettings outdated = member("etcd2", "listen-client-urls", "http://10.0.0.2:2379")
+                .with(List.of(new SettingEntry(
+                        "listen-client-urls",
+                        "/etcd.env",
+                        "https://10.0.0.2:2379,https://127.0.0.1:2379",
+                        SettingEntry.Status.PENDING,
+                        "not restarted")));
+
+        assertThat(DiagnosisRules.assess(cluster.evidence().with(new SettingComparison(List.of(outdated), Map.of())))
+                        .diagnosis()
+                        .next())
+                .isEqualTo("cluster up prod --member etcd2");
+    }
 }

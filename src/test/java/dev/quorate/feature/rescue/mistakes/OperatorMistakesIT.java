@@ -33,7 +33,7 @@ class OperatorMistakesIT {
     /** The seeds that are known to be repaired and honest. */
     private static final long[] KNOWN = {
         1003, 1004, 1005, 1007, 1008, 2003, 2014, 3004, 3011, 3031, 4009, 4016, 4023, 4040, 6002, 6005, 6011, 6035,
-        7002, 7005, 7023, 8005, 8010, 8016, 8018, 8025, 12857, 311117
+        7002, 7005, 7022, 7023, 8005, 8010, 8016, 8018, 8025, 9021, 12857, 311117
     };
 
     private static final long[] IN_CI = {4003, 3020};
