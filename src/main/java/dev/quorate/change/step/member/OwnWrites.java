@@ -121,26 +121,26 @@ public enum OwnWrites {
         }
         ResponseHeader leader =
                 state.leader().flatMap(MemberState::status).orElseThrow().header();
-        if (!listed && data.filter(found -> outranks(found, state)).isPresent()) {
-            return others.exclusions().include(leaving.managed().orElseThrow())
-                    ? Optional.empty()
-                    : Optional.of(new StepState.Blocked(
-                            "%s has the data of a larger cluster than the one that responds, so it has writes that would be lost"
-                                    .formatted(leaving.name()),
-                            choice(leaving, cluster)));
-        }
         // A member that was reset and runs alone looks like the majority if the others are down or refuse this user.
         Optional<Lead> ahead = data.filter(found -> found.startable()
                         && found.voters() > (listed ? 1 : state.members().size()))
                 .filter(found -> listed == (found.clusterId() == leader.clusterId()))
                 .map(found -> new Lead(found.revision(), revisionOfMajority(found, leader, client)))
                 .filter(lead -> lead.own() > lead.majority());
-        return ahead.isPresent()
-                        && (listed
-                                || !others.exclusions()
-                                        .include(leaving.managed().orElseThrow()))
-                ? Optional.of(ahead.get().refusal(leaving, cluster))
-                : Optional.empty();
+        Optional<StepState.Blocked> refusal = ahead.map(lead -> lead.refusal(leaving, cluster))
+                .or(() -> data.filter(found -> !listed && outranks(found, state))
+                        .map(_ -> ofLargerCluster(leaving, cluster)));
+        boolean excluded = refusal.isPresent()
+                && !listed
+                && others.exclusions().include(leaving.managed().orElseThrow());
+        return excluded ? Optional.empty() : refusal;
+    }
+
+    private static StepState.Blocked ofLargerCluster(MemberIdentity member, String cluster) {
+        return new StepState.Blocked(
+                member.name()
+                        + " has the data of a larger cluster than the one that responds, so it has writes that would be lost",
+                choice(member, cluster));
     }
 
     /**
