@@ -81,6 +81,7 @@ class MemberMatchingTest {
     void theOriginalIsStillAMemberIfTheCopyHasNoEntryOfItsOwn() throws Exception {
         etcd.answering(FIRST, 1, 2, 100);
 
+        assertThat(member("etcd1").listed()).isTrue();
         assertThat(member("etcd1").condition(Optional.empty())).isEqualTo(MemberCondition.SERVES);
         assertThat(member("etcd3").state()).isEmpty();
     }

@@ -233,7 +233,7 @@ class SecondAttemptTest {
         record(AuditEvent.of(Kind.CHANGE, "cluster up --start-only --user typo", List.of()), 1);
         assertThat(after(differing).diagnosis().advice())
                 .extracting(Advice::command)
-                .doesNotContain("cluster up prod --member etcd3");
+                .doesNotContain("cluster up prod", "cluster up prod --member etcd3");
 
         record(AuditEvent.of(Kind.PLAN, "cluster up --start-only", List.of()), 0);
         record(AuditEvent.of(Kind.CHANGE, "cluster up --start-only=true", List.of()), 1);
