@@ -37,10 +37,10 @@ import java.util.stream.Collectors;
 
 /** The steps that give the members of a cluster their certificates, for each of its CAs. */
 record CertificateSteps(
-        OperationContext cluster, PassphraseSource passphrases, PkiStore pki, ColleagueCertificates ofColleague) {
+        OperationContext cluster, PassphraseSource passphrases, PkiStore pki, ExistingCertificates existing) {
 
     CertificateSteps(OperationContext cluster, PassphraseSource passphrases, PkiStore pki) {
-        this(cluster, passphrases, pki, ColleagueCertificates.of(cluster, pki));
+        this(cluster, passphrases, pki, ExistingCertificates.of(cluster, pki));
     }
 
     Stage importAuthorities() {
@@ -68,7 +68,7 @@ record CertificateSteps(
                 authority.target(),
                 authority.store(pki),
                 new IssueCertificates.Signer(made, passphrases),
-                ofColleague.remaining(authority),
+                existing.remaining(authority),
                 revokedOnHosts(authority));
     }
 
@@ -102,7 +102,7 @@ record CertificateSteps(
 
     /** Installs the certificates of a member, or compares them with the cluster file if its host keeps its own. */
     Step install(NodeLayout layout, PlanOptions options) {
-        if (areOfColleague() || ofColleague.needCheckOn(layout.name())) {
+        if (areOfColleague() || existing.needCheckOn(layout.name())) {
             KeepCertificates.Demand toApply =
                     options.recovering() ? KeepCertificates.Demand.WORKING : KeepCertificates.Demand.MATCHING;
             return keep(layout, options.comparing() ? KeepCertificates.Demand.NONE : toApply);
@@ -157,7 +157,7 @@ record CertificateSteps(
 
     private HostCertificates files(NodeLayout layout) {
         HostCertificates all = HostCertificates.of(layout, pki, ClientSettings.authority(cluster.spec(), pki));
-        return ofColleague.stayOn(layout.name()) ? all.onlyAuthorities() : all;
+        return existing.stayOn(layout.name()) ? all.onlyAuthorities() : all;
     }
 
     /** The files of certificates and keys that are still to be issued. */
@@ -165,8 +165,7 @@ record CertificateSteps(
         Set<Path> awaited = new LinkedHashSet<>();
         for (ClusterAuthority authority : authorities()) {
             PkiStore store = authority.store(pki);
-            for (CertificateRequest request :
-                    store.missing(ofColleague.remaining(authority), revokedOnHosts(authority))) {
+            for (CertificateRequest request : store.missing(existing.remaining(authority), revokedOnHosts(authority))) {
                 awaited.add(store.directory().resolve(request.files().certificate()));
                 awaited.add(store.directory().resolve(request.files().key()));
             }

@@ -206,7 +206,7 @@ public final class ClusterStages {
     public Stage updateCertificates() {
         List<MemberSteps> own = members.stream()
                 .filter(member ->
-                        !certificates.ofColleague().include(member.layout().name()))
+                        !certificates.existing().include(member.layout().name()))
                 .toList();
         return Stage.parallel(own, MemberSteps::certificates).onlyIf(!cluster.keepsCertificates());
     }

@@ -84,6 +84,24 @@ class CertificateStepsTest {
     }
 
     @Test
+    void theOtherMemberOfAnAdoptedClusterKeepsItsCertificateToo() throws InterruptedException {
+        cluster.clusterDirectory().recordAdoption("prod", List.of());
+        cluster.clusterDirectory().recordAdoptionVerified();
+        cluster = cluster.reread();
+
+        rebuildFirst();
+        issue(context());
+
+        assertThat(store.find("etcd1")).isPresent();
+        assertThat(store.find("etcd2")).isEmpty();
+        assertThat(stages(context()).updateCertificates().steps())
+                .extracting(Step::target)
+                .doesNotContain("etcd2");
+        assertThat(stages(context()).distributeCertificates().steps().getLast().inspect())
+                .isInstanceOf(StepState.Done.class);
+    }
+
+    @Test
     void aLaterChangeIssuesACertificateThatTheOtherHostHasLost() throws InterruptedException {
         rebuildFirst();
         hosts.remove("etcd2");

@@ -22,15 +22,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The members whose certificates a colleague has issued, for a machine that issues those of other members. While such a certificate matches
+ * The members whose certificates a colleague or another tool has issued, for a machine that issues those of other members. While such a certificate matches
  * the cluster file, no other is issued for that member, so later changes do not replace it either.
  *
  * @param states of the certificates of each such member, by its name
  */
-record ColleagueCertificates(Map<String, StepState> states) {
+record ExistingCertificates(Map<String, StepState> states) {
 
     /** Reads only the hosts of members for which {@code pki} has no current certificate. A member that is not worked on needs none. */
-    static ColleagueCertificates of(OperationContext cluster, PkiStore pki) {
+    static ExistingCertificates of(OperationContext cluster, PkiStore pki) {
         Map<String, StepState> states = new HashMap<>();
         if (canStay(cluster, pki)) {
             ClusterSpec applied = cluster.cluster().lastComplete().orElseThrow();
@@ -44,12 +44,11 @@ record ColleagueCertificates(Map<String, StepState> states) {
                 }
             }
         }
-        return new ColleagueCertificates(states);
+        return new ExistingCertificates(states);
     }
 
     private static boolean canStay(OperationContext cluster, PkiStore pki) {
-        return !cluster.clusterDirectory().isAdopted()
-                && !cluster.keepsCertificates()
+        return !cluster.keepsCertificates()
                 && !cluster.cluster().changesTls()
                 && cluster.cluster()
                         .lastComplete()
@@ -57,7 +56,7 @@ record ColleagueCertificates(Map<String, StepState> states) {
                         .equals(Optional.of(cluster.spec().certificates()))
                 && ClusterAuthority.of(cluster.spec()).stream()
                         .allMatch(authority -> authority.store(pki).hasAuthority()
-                                && authority.requests().stream().noneMatch(ColleagueCertificates::isShared))
+                                && authority.requests().stream().noneMatch(ExistingCertificates::isShared))
                 && UnfinishedOperations.of(cluster.clusterDirectory()).stream()
                         .noneMatch(operation -> operation.kind() == UnfinishedOperation.Kind.RENEWAL);
     }
