@@ -1,6 +1,5 @@
 package dev.quorate.change.rolling;
 
-import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.PrepareDirectories;
 import dev.quorate.change.step.member.ExpectedVotes;
@@ -9,6 +8,7 @@ import dev.quorate.change.step.member.MoveData;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.change.step.member.RestartUnresponsiveMember;
+import dev.quorate.change.step.member.RestartWithinQuorum;
 import dev.quorate.change.step.member.UpdateMember;
 import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.EditScope;
@@ -20,18 +20,11 @@ import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.restart.AwaitedChanges;
 import dev.quorate.cluster.restart.AwaitedChanges.Awaited;
 import dev.quorate.cluster.restart.OutdatedProcess;
-import dev.quorate.cluster.start.Listeners;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.RememberingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterCertificates;
-import dev.quorate.session.health.ClusterProbe;
-import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.health.ProbeResult;
-import dev.quorate.session.health.ProbeTimeouts;
-import dev.quorate.session.health.Role;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -145,45 +138,14 @@ public record MemberSteps(
         return false;
     }
 
-    /**
-     * Restarts the member if it is outdated and does not answer. A firewall may hide members that serve from this machine, so
-     * either the others must be seen to have a quorum, or its host must show that it does not listen for clients.
-     */
+    /** Restarts the member if it is outdated and does not answer. */
     public Step restartIfSilent(OperationContext cluster, boolean outage) {
-        RunningCluster all = cluster.etcd();
-        return new RestartUnresponsiveMember(layout.node(), cluster.etcd(List.of(layout)), () -> {
-            StepState state = RestartCause.first(restartCauses()).inspect();
-            return state instanceof StepState.Needed && (outage || costsNothing(all)) ? state : StepState.done();
-        });
-    }
-
-    /** A member that does not listen may still vote, so it stays as it is while a quorum could depend on it. */
-    private boolean costsNothing(RunningCluster cluster) throws InterruptedException {
-        try (EtcdClient client = cluster.connect()) {
-            ProbeResult found = ClusterProbe.probe(
-                    client, ProbeTimeouts.within(cluster.settings().timeouts()));
-            if (!(found instanceof ClusterState state) || !state.quorum()) {
-                boolean leaderless = found instanceof ClusterState seen
-                        && seen.members().stream()
-                                .anyMatch(member -> member.role() == Role.LEADERLESS
-                                        && member.name().equals(layout.name()));
-                return found.refusal().isEmpty() && (leaderless || listensElsewhere());
-            }
-            return cluster.withVotes(state).votes().present()
-                    && state.members().stream()
-                            .noneMatch(
-                                    member -> member.healthy() && member.name().equals(layout.name()));
-        }
-    }
-
-    /** With an empty configuration, etcd listens only at localhost. */
-    private boolean listensElsewhere() throws InterruptedException {
-        Node node = layout.node();
-        List<URI> all = layout.runtime().isolation().portsOnHost(node, node.listenAddresses());
-        List<URI> outside = all.stream()
-                .filter(url -> !Set.of("127.0.0.1", "[::1]").contains(url.getHost()))
-                .toList();
-        return !outside.isEmpty() && outside.stream().noneMatch(Listeners.of(node.host())::serves);
+        RestartCause outdated = () -> RestartCause.first(restartCauses()).inspect();
+        var expected = new ExpectedVotes(OperationContext.nodes(cluster.current()), List.of());
+        return new RestartUnresponsiveMember(
+                layout.node(),
+                cluster.etcd(List.of(layout)),
+                outage ? outdated : new RestartWithinQuorum(outdated, layout.node(), cluster.etcd(), expected));
     }
 
     /**

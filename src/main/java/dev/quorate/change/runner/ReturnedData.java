@@ -141,7 +141,7 @@ final class ReturnedData implements PlanListener, StepGate {
                 .filter(member -> returned.contains(member.name()))
                 .toList();
         List<Node> nodes = started.stream().map(NodeLayout::asInstalled).toList();
-        DatabaseWait.toLoad(nodes, context.tools().polling(TO_FIND_LEADER))
+        DatabaseWait.toReturn(nodes, client, context.tools().polling(TO_FIND_LEADER))
                 .until(() -> haveSettled(client, started) || !mayHaveQuorum(client, started));
         List<Node> exited = new ArrayList<>();
         for (Node node : nodes) {

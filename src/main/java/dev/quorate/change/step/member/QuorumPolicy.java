@@ -5,6 +5,7 @@ import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
+import java.util.List;
 
 /**
  * Answers whether a member may stop, leave, join or get a vote. A voter counts if it is {@link MemberState#healthy}; one that cannot be
@@ -54,11 +55,14 @@ public final class QuorumPolicy {
         }
     }
 
-    /** A member that has no vote now, or that is not in the cluster, may always stop. */
+    /** A member that has no vote now, or that is not in the cluster, may always stop. One that is hidden may have a vote. */
     public static Decision mayStop(ClusterState state, String member) {
-        boolean costsVote =
-                state.members().stream().anyMatch(each -> each.name().equals(member) && each.votes() && each.healthy());
-        Quorum meanwhile = costsVote ? state.votes().afterStopping() : state.votes();
+        List<MemberState> own = state.members().stream()
+                .filter(each -> each.name().equals(member) && each.votes())
+                .toList();
+        boolean counted = own.stream().anyMatch(MemberState::healthy);
+        boolean costsVote = counted || own.stream().anyMatch(state::hides);
+        Quorum meanwhile = counted ? state.votes().afterStopping() : state.votes();
         return new Decision(!costsVote || meanwhile.present(), meanwhile, "without this member");
     }
 

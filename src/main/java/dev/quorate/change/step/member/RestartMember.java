@@ -183,15 +183,15 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
             changes.add(Change.of("wait until the member has caught up, then wait another %s"
                     .formatted(GoDuration.brief(rules.soak()))));
         }
-        if (!self.get().votes() || !self.get().healthy()) {
-            return StepState.needed(why, changes);
-        }
         QuorumPolicy.Decision stop = QuorumPolicy.mayStop(state, self.get().name());
         if (!stop.allowed() && !rules.outage()) {
             return expected.next(state)
                     .map(step -> StepState.waiting(
                             why + "; one at a time, and only while the other members have a quorum", step))
                     .orElseGet(() -> stop.refusalOfOutage(why));
+        }
+        if (!self.get().votes() || !self.get().healthy()) {
+            return StepState.needed(why, changes);
         }
         changes.set(changes.indexOf(restart), stop.change(restart.text()));
         return StepState.needed("%s; during the restart %s".formatted(why, stop.counted()), changes);
@@ -285,13 +285,15 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
     /** Restarts a member that has not come back from this step, and waits until it serves. It has no vote to lose. */
     public void again() throws InterruptedException {
         StopGuard.ofLock().before(() -> node.services().restart(node.service()));
-        DatabaseWait wait = DatabaseWait.toLoad(List.of(node), cluster.polling());
-        boolean serving = wait.until(() -> {
-            requireAlive();
-            return isServing();
-        });
-        if (!serving) {
-            throw notRejoined(wait);
+        try (EtcdClient client = cluster.connect()) {
+            DatabaseWait wait = DatabaseWait.toReturn(List.of(node), client, cluster.polling());
+            boolean serving = wait.until(() -> {
+                requireAlive();
+                return isServing();
+            });
+            if (!serving) {
+                throw notRejoined(wait);
+            }
         }
     }
 

@@ -45,8 +45,9 @@ public final class RestartUnresponsiveMember implements GuardedStep {
         if (restarted || node.state() != ServiceStatus.State.RUNNING || answers()) {
             return StepState.done();
         }
-        if (!(cause.inspect() instanceof StepState.Needed needed)) {
-            return StepState.done();
+        StepState state = cause.inspect();
+        if (!(state instanceof StepState.Needed needed)) {
+            return state instanceof StepState.Blocked ? state : StepState.done();
         }
         return StartMember.refusalOfRestart(node)
                 .map(StepState.class::cast)

@@ -13,6 +13,7 @@ import dev.quorate.change.step.member.LoginCheck;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.change.up.ClusterUp;
+import dev.quorate.change.up.RepairMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.records.UnfinishedOperation;
@@ -27,7 +28,6 @@ import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Restarts members one after another while the others serve.
@@ -138,7 +138,7 @@ record RestartMembers(Set<String> members, RestartRules rules, boolean resumed) 
     public Optional<UnfinishedOperation> record(KnownCluster cluster) {
         String chosen = members.size() == cluster.spec().members().size()
                 ? ""
-                : members.stream().sorted().map(" --member "::concat).collect(Collectors.joining());
+                : RepairMembers.flags(members.stream().sorted().toList());
         return Optional.of(UnfinishedOperation.of(UnfinishedOperation.Kind.RESTART, name() + chosen, cluster.name()));
     }
 

@@ -92,6 +92,59 @@ class RestartMemberTest {
     }
 
     @Test
+    void aMemberThatVotesUnseenIsNotRestartedOrStoppedWhileTheQuorumNeedsIt() throws Exception {
+        owing.add("etcd1");
+        FakeCluster cluster = seenOnlyAt(2);
+
+        assertThat(restart("etcd1", cluster).inspect())
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("no quorum without this member", "--allow-outage");
+        assertThatThrownBy(restart("etcd1", cluster)::apply).hasMessageContaining("no quorum");
+        assertThat(QuorumPolicy.mayStop(living(cluster).probe(), "etcd1").allowed())
+                .isFalse();
+        assertThat(host.changes()).isEmpty();
+    }
+
+    @Test
+    void aMemberThatVotesUnseenIsRestartedIfTheOthersHaveAQuorum() throws Exception {
+        owing.add("etcd1");
+
+        assertThat(restart("etcd1", seenOnlyAt(2, 3)).inspect()).isInstanceOf(StepState.Needed.class);
+        assertThat(withinQuorum(seenOnlyAt(2, 3), ExpectedVotes.NONE)).isInstanceOf(StepState.Needed.class);
+    }
+
+    @Test
+    void aSilentMemberThatTheQuorumNeedsIsRefusedUnlessThePlanStartsAnother() throws Exception {
+        owing.add("etcd1");
+        Node stopped = node("etcd3", new FakeHost("etcd3").withService("etcd", State.STOPPED));
+
+        assertThat(withinQuorum(seenOnlyAt(2), ExpectedVotes.NONE))
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("its unit changed", "--allow-outage");
+        assertThat(withinQuorum(seenOnlyAt(2), new ExpectedVotes(List.of(stopped), List.of())))
+                .isEqualTo(StepState.done());
+    }
+
+    private StepState withinQuorum(FakeCluster cluster, ExpectedVotes expected) throws InterruptedException {
+        var cause = new RestartWithinQuorum(cause("etcd1"), node("etcd1"), living(cluster), expected);
+        return new RestartUnresponsiveMember(node("etcd1"), living(new FakeCluster("http://e1")), cause).inspect();
+    }
+
+    /** The cluster has a quorum, but the other members do not answer this machine. */
+    private static FakeCluster seenOnlyAt(int... members) {
+        var cluster = new FakeCluster("http://e2", "http://e1", "http://e3")
+                .member(1, "etcd1", "http://e1")
+                .member(2, "etcd2", "http://e2")
+                .member(3, "etcd3", "http://e3");
+        for (int id : members) {
+            cluster.answering("http://e" + id, id, 2, 100);
+        }
+        return cluster;
+    }
+
+    @Test
     void refusesToEndTheProcessThatHoldsADeletedDatabase() throws Exception {
         owing.add("etcd1");
         host.withOpenFiles("deleted\n");
