@@ -31,10 +31,7 @@ final class Ladder {
             AccessDetectors::certificatesRejected,
             SplitDetectors::foreignEndpoints,
             // Each member runs under its own ID, with sound data.
-            firstOf(
-                    withQuorum(CopyDetectors::renamed),
-                    CopyDetectors::displaced,
-                    withQuorum(CopyDetectors::besideOriginal)),
+            CopyDetectors.ANY,
             DamageDetectors::servesDamaged,
             // The data is complete, and the same on all members.
             firstOf(withQuorum(RunDetectors::missingDisks), RunDetectors::otherData),

@@ -187,9 +187,8 @@ final class PeerDetectors {
      * etcd itself closes connections, also those of sound members.
      */
     static Optional<Problem> unstableLinks(ClusterEvidence evidence) {
-        if (evidence.members().stream()
-                .anyMatch(member ->
-                        member.hasCopiedData() || evidence.conditionOf(member).needsData())) {
+        if (CopyDetectors.ANY.in(evidence).isPresent()
+                || !evidence.members(MemberCondition::needsData).isEmpty()) {
             return Optional.empty();
         }
         List<String> names = evidence.names(member -> comesAndGoes(evidence, member));

@@ -199,6 +199,17 @@ class QuotedLogsTest {
     }
 
     @Test
+    void connectionsThatACopyOfAMemberResetsAreNotBlamedOnTheNetwork() {
+        RecentErrors log = RecentErrors.ofServing(Collections.nCopies(4, "peer 2 became active"), Instant.EPOCH);
+        RecentErrors own = RecentErrors.ofServing(Collections.nCopies(4, "peer 1 became active"), Instant.EPOCH);
+        Map<String, RecentErrors> logs = Map.of("etcd1", log, "etcd2", own, "etcd3", log);
+        BrokenCluster cluster = new BrokenCluster().serving().serving().serving();
+
+        assertThat(diagnose(cluster, logs).next()).contains("network link");
+        assertThat(diagnose(cluster.withFirstNameOverwritten(), logs).next()).doesNotContain("network link");
+    }
+
+    @Test
     void aKnownFatalErrorDoesNotHideTheErrorBeforeIt() {
         BrokenCluster cluster =
                 new BrokenCluster().serving().serving().ended("cannot fetch cluster info from peer urls");
