@@ -39,7 +39,10 @@ record Corrections(List<Roster.Row> rows, Function<NodeSpec, Host> hosts) {
         List<FoundPort> others = others(port);
         Optional<FoundPort> model =
                 others.stream().filter(other -> other.works(others(other))).findFirst();
-        Optional<FoundUrl> dead = model.isPresent() ? dead(port, model.get()) : Optional.empty();
+        Optional<FoundPort> witness = others.isEmpty()
+                ? Optional.of(port)
+                : model.filter(other -> other.translated().isEmpty());
+        Optional<FoundUrl> dead = witness.isPresent() ? dead(port, witness.get()) : Optional.empty();
         boolean common = model.isEmpty() && !others.isEmpty() && !port.listensOnOtherHost();
         if ((port.works(others) && dead.isEmpty()) || common || isForwarded(port, others)) {
             return Map.of();
@@ -47,10 +50,13 @@ record Corrections(List<Roster.Row> rows, Function<NodeSpec, Host> hosts) {
         return port.corrections(others, model, dead);
     }
 
-    /** An address that its host lacks may be translated, unless {@code model} needs no translation and has no route to it. */
-    private Optional<FoundUrl> dead(FoundPort port, FoundPort model) throws InterruptedException {
-        Optional<FoundUrl> url =
-                port.translated().filter(_ -> model.translated().isEmpty());
+    /**
+     * An address that its host lacks may be translated, unless {@code witness} has no route to it.
+     *
+     * @param witness that of a member that needs no translation, or of the only member
+     */
+    private Optional<FoundUrl> dead(FoundPort port, FoundPort witness) throws InterruptedException {
+        Optional<FoundUrl> url = port.translated();
         if (url.isEmpty()) {
             return url;
         }
@@ -58,7 +64,7 @@ record Corrections(List<Roster.Row> rows, Function<NodeSpec, Host> hosts) {
                 .formatted(
                         url.get().host().replaceAll("[\\[\\]]", ""),
                         url.get().port().orElseThrow());
-        String error = hosts.apply(model.row().etcd().reached())
+        String error = hosts.apply(witness.row().etcd().reached())
                 .run(ShellCommand.reads(
                         "env", "LC_ALL=C", "timeout", "5", "bash", "-c", "exec 2>&1; : <\"$0\"", socket))
                 .text();

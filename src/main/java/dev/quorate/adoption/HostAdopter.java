@@ -267,6 +267,12 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 "restore its settings from a backup, or copy those of another member and adapt the name, URLs and certificate paths");
     }
 
+    private static OperatorException withoutHost() {
+        return OperatorException.of(
+                ExitCode.ERROR,
+                "initial-cluster has no peer URL of its own for it, so it is left out; add its host to --hosts");
+    }
+
     private static Adoption withUnchecked(
             Adoption adoption, List<Installed> found, Map<String, OperatorException> unchecked) {
         List<String> unstarted = new Roster(found)
@@ -393,6 +399,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         found.forEach(each -> membership
                 .displaced(each)
                 .ifPresent(member -> failures.put(each.reached().address(), displaced(member, each))));
+        membership.withoutHost().forEach(member -> failures.put(member, withoutHost()));
         List<Roster.Row> rows = membership.rows().stream()
                 .sorted(Comparator.comparing(row -> row.etcd().name()))
                 .toList();

@@ -86,9 +86,18 @@ record Roster(List<Installed> found) {
         return all.stream()
                 .max(Comparator.<StoredIdentity, Boolean>comparing(data -> data.revision() > 1)
                         .thenComparingInt(data -> cluster.apply(data).size())
-                        .thenComparingLong(StoredIdentity::revision))
+                        .thenComparingLong(StoredIdentity::revision)
+                        .thenComparingLong(this::hostsFound))
                 .map(cluster)
                 .orElse(List.of());
+    }
+
+    /** Members that begin with different lists have a cluster each. An address at which no etcd was found is the likelier mistake. */
+    private long hostsFound(StoredIdentity data) {
+        return lists(Stream.of(data))
+                .flatMap(List::stream)
+                .filter(entry -> found.stream().anyMatch(etcd -> etcd.isAt(entry)))
+                .count();
     }
 
     /** Whether it is the only member of its cluster, while another cluster that has served lists its host. */
@@ -241,6 +250,25 @@ record Roster(List<Installed> found) {
                         ofHost,
                         Stream.of("member-" + added.hexId()))
                 .flatMap(names -> names);
+    }
+
+    /** The members that a new cluster would lack, because every {@code initial-cluster} gives them the peer URL of another. */
+    List<String> withoutHost() {
+        List<String> known = Stream.concat(
+                        rows().stream().map(row -> row.etcd().name()),
+                        missing().stream().map(NodeSpec::name))
+                .toList();
+        boolean fewer = list().listed().isEmpty()
+                && found.stream()
+                        .map(each -> new Roster(List.of(each)).initialCluster().map(Member::name))
+                        .allMatch(names -> names.distinct().count() > known.size());
+        return fewer
+                ? initialCluster()
+                        .map(Member::name)
+                        .filter(name -> !known.contains(name))
+                        .distinct()
+                        .toList()
+                : List.of();
     }
 
     /** Also those of which another host has only the name. */

@@ -45,6 +45,39 @@ class RosterTest {
     }
 
     @Test
+    void ofTwoEqualHistoriesTheOneWhoseHostsWereFoundCounts() {
+        List<Member> right = listed("a", "b", "c");
+        List<Member> mistyped =
+                List.of(new Member(1, "a", List.of(url(99)), List.of(), false), right.get(1), right.get(2));
+        Installed bare = withoutData(installed(1, "default", 0xc1, right));
+        Installed second = installed(2, "b", 0xc2, mistyped);
+        Installed third = installed(3, "c", 0xc1, right);
+
+        assertThat(new Roster(List.of(second, third, bare)).missing()).isEmpty();
+        assertThat(new Roster(List.of(third, second, bare)).missing()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, b", "2, ''"})
+    void aNameInTheInitialClusterWithoutAHostOfItsOwnIsReported(int hostOfB, String reported) {
+        NodeSettings initial = NodeSettings.NONE.with(
+                Setting.INITIAL_CLUSTER, "a=%s,b=%s,c=%s".formatted(url(1), url(hostOfB), url(3)));
+        List<Member> listed = listed("a", "b", "c");
+        List<Installed> found =
+                List.of(installed(1, "a", 0xc1, listed, initial), installed(3, "c", 0xc1, listed, initial));
+
+        assertThat(String.join(
+                        ",",
+                        new Roster(found.stream().map(RosterTest::withoutData).toList()).withoutHost()))
+                .isEqualTo(reported);
+        assertThat(new Roster(found).withoutHost()).isEmpty();
+    }
+
+    private static Installed withoutData(Installed etcd) {
+        return new Installed(etcd.reached(), etcd.member(), etcd.version(), Optional.empty(), etcd.addresses());
+    }
+
+    @Test
     void anEntryThatARestoreMayHaveLeftCountsOnlyIfItsHostConfirmsIt() {
         List<Member> listed = listed("a", "b", "c", "a");
         Installed first = installed(1, "a", 0xc1, listed);
@@ -202,6 +235,18 @@ class RosterTest {
                 .contains("http://" + advertised + ":2379");
     }
 
+    @ParameterizedTest
+    @CsvSource({"No route to host, 10.0.0.1", "Connection refused, 10.0.0.99", "'', 10.0.0.99"})
+    void anOnlyMemberTestsItsForeignAddressItself(String error, String advertised) throws Exception {
+        Roster.Row row = port(FoundPort.Kind.CLIENTS, 1, "http://10.0.0.1:2379", "http://10.0.0.99:2379")
+                .row();
+        var corrections =
+                new Corrections(List.of(row), node -> new FakeHost(node.address()).answeringBeginning("env", error));
+
+        assertThat(corrections.of(row).setting(Setting.ADVERTISE_CLIENT_URLS))
+                .contains("http://" + advertised + ":2379");
+    }
+
     /** In the initial cluster, a is at the first host. */
     @ParameterizedTest
     @CsvSource({"1, a, existing, true", "1, a, new, false", "4, a, existing, false", "4, staging, existing, false"})
@@ -294,7 +339,9 @@ class RosterTest {
     private static Installed installed(int number, String name, long cluster, List<Member> listed, NodeSettings urls) {
         NodeSpec node = NodeSpec.of(name, "10.0.0." + number);
         NodeSettings settings = urls.with(Setting.NAME, name)
-                .with(Setting.INITIAL_CLUSTER, "a=%s,b=%s,c=%s".formatted(url(1), url(2), url(3)));
+                .with(
+                        Setting.INITIAL_CLUSTER,
+                        urls.get(Setting.INITIAL_CLUSTER).orElse("a=%s,b=%s,c=%s".formatted(url(1), url(2), url(3))));
         var member = new FoundMember(
                 node,
                 new FoundUnit("etcd", Path.of("/etcd.service"), ""),
