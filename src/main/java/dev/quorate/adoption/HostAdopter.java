@@ -270,7 +270,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
     private static OperatorException withoutHost() {
         return OperatorException.of(
                 ExitCode.ERROR,
-                "initial-cluster has no peer URL of its own for it, so it is left out; add its host to --hosts");
+                "initial-cluster has no peer URL of its own for it, so it is omitted; add its host to --hosts");
     }
 
     private static Adoption withUnchecked(

@@ -22,15 +22,10 @@ import java.util.Optional;
 /** Detectors for a member that was started with a copy of another's data. It runs under the ID of that member, the original. */
 final class CopyDetectors {
 
-    static final Detector ANY = Detector.firstOf(
-            Detector.withQuorum(CopyDetectors::renamed),
-            CopyDetectors::displaced,
-            Detector.withQuorum(CopyDetectors::besideOriginal));
-
     private CopyDetectors() {}
 
     /** Every repair finds members by their names, so none is safe while an entry has the name of another member. */
-    private static Optional<Problem> renamed(ClusterEvidence evidence, ClusterState state) {
+    static Optional<Problem> renamed(ClusterEvidence evidence, ClusterState state) {
         return evidence.members().stream()
                 .flatMap(member -> state.members().stream()
                         .filter(entry -> isRenamedEntryOf(member, entry, state))
@@ -145,7 +140,7 @@ final class CopyDetectors {
     }
 
     /** Two processes with one member ID make the original exit, so the copy cannot be rebuilt until it is stopped. */
-    private static Optional<Problem> displaced(ClusterEvidence evidence) {
+    static Optional<Problem> displaced(ClusterEvidence evidence) {
         for (MemberEvidence copy : evidence.members()) {
             Optional<MemberEvidence> original = copy.originalAmong(evidence.members());
             if (copy.hasProcess()
@@ -160,7 +155,7 @@ final class CopyDetectors {
     }
 
     /** The original serves under its own name. The copy can overwrite that name at any moment, even during its own rebuild. */
-    private static Optional<Problem> besideOriginal(ClusterEvidence evidence, ClusterState state) {
+    static Optional<Problem> besideOriginal(ClusterEvidence evidence, ClusterState state) {
         return evidence.members().stream()
                 .filter(copy -> copy.hasCopiedData() && copy.runsOrRestarts())
                 .filter(copy -> state.members().stream()

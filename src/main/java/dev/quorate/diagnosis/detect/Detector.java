@@ -22,6 +22,11 @@ interface Detector {
                 Stream.of(detectors).flatMap(each -> each.in(evidence).stream()).findFirst();
     }
 
+    /** For a {@code symptom} that {@code cause} has too. */
+    static Detector unless(Detector cause, Detector symptom) {
+        return evidence -> cause.in(evidence).isPresent() ? Optional.empty() : symptom.in(evidence);
+    }
+
     static Detector withQuorum(BiFunction<ClusterEvidence, ClusterState, Optional<Problem>> detector) {
         return evidence ->
                 evidence.state().filter(ClusterState::quorum).flatMap(state -> detector.apply(evidence, state));

@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.detect;
 
 import static dev.quorate.diagnosis.detect.Detector.firstOf;
+import static dev.quorate.diagnosis.detect.Detector.unless;
 import static dev.quorate.diagnosis.detect.Detector.withQuorum;
 import static dev.quorate.diagnosis.detect.Detector.withoutQuorum;
 
@@ -8,6 +9,9 @@ import java.util.List;
 
 /** Everything that can choose a step. The position in a list is the only relation between two entries. */
 final class Ladder {
+
+    private static final Detector COPIES = firstOf(
+            withQuorum(CopyDetectors::renamed), CopyDetectors::displaced, withQuorum(CopyDetectors::besideOriginal));
 
     /**
      * What must hold for a cluster, in the order of the repairs. The first that is violated gives the repair, and the first that has a
@@ -31,7 +35,7 @@ final class Ladder {
             AccessDetectors::certificatesRejected,
             SplitDetectors::foreignEndpoints,
             // Each member runs under its own ID, with sound data.
-            CopyDetectors.ANY,
+            COPIES,
             DamageDetectors::servesDamaged,
             // The data is complete, and the same on all members.
             firstOf(withQuorum(RunDetectors::missingDisks), RunDetectors::otherData),
@@ -88,7 +92,7 @@ final class Ladder {
                     UrlDetectors::peerUrls,
                     PeerDetectors::blockedPorts,
                     SettingDetectors::proxy,
-                    PeerDetectors::unstableLinks,
+                    unless(COPIES, PeerDetectors::unstableLinks),
                     PeerDetectors::stalledConnections),
             firstOf(
                     UrlDetectors::clientUrls,

@@ -187,8 +187,7 @@ final class PeerDetectors {
      * etcd itself closes connections, also those of sound members.
      */
     static Optional<Problem> unstableLinks(ClusterEvidence evidence) {
-        if (CopyDetectors.ANY.in(evidence).isPresent()
-                || !evidence.members(MemberCondition::needsData).isEmpty()) {
+        if (!evidence.members(MemberCondition::needsData).isEmpty()) {
             return Optional.empty();
         }
         List<String> names = evidence.names(member -> comesAndGoes(evidence, member));
