@@ -157,7 +157,16 @@ record FoundPort(Kind kind, Roster.Row row) {
                 && others.stream().noneMatch(other -> other.isOwn(advertised()) && other.listensAt(advertised()))
                 && !member().urls(kind.advertise).isEmpty()
                 && listed().stream().allMatch(advertised()::mayBe)
-                && !listensAt(advertised());
+                && !listensAt(advertised())
+                && !opensPortOf(advertised());
+    }
+
+    /** With any scheme. */
+    private boolean opensPortOf(FoundUrl url) {
+        return isOwn(url)
+                && listening().stream()
+                        .anyMatch(own -> own.port().equals(url.port())
+                                && (own.everywhere() || own.host().equals(url.host())));
     }
 
     /**

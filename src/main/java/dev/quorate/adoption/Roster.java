@@ -105,16 +105,18 @@ record Roster(List<Installed> found) {
         return one.listed().size() == 1 && found.stream().anyMatch(other -> other.hasServed() && other.claims(one));
     }
 
-    /** A restore with an older etcd leaves the former members in the database, next to new ones of the same names. */
+    /** A restore with an older etcd leaves the former members in the database, next to new ones of the same names or peer URLs. */
     private boolean mayBeLeftOver(Member entry, List<Member> listed) {
-        if (!entry.sharesName(listed) || isFound(entry)) {
-            return false;
-        }
         Member likeliest = listed.stream()
-                .filter(other -> other.name().equals(entry.name()))
-                .max(Comparator.comparing(this::isFound).thenComparing(this::isInitial))
+                .filter(other -> other.equals(entry) || entry.sharesName(List.of(other)) || entry.sharesPeerUrl(other))
+                .max(Comparator.comparing(this::isFound)
+                        .thenComparing(this::isInitial)
+                        .thenComparing(
+                                other -> initialCluster().map(Member::name).anyMatch(other.name()::equals)))
                 .orElseThrow();
-        return !entry.equals(likeliest) && !(isInitial(entry) && isInitial(likeliest));
+        return !isFound(entry)
+                && !entry.equals(likeliest)
+                && (entry.sharesPeerUrl(likeliest) || !(isInitial(entry) && isInitial(likeliest)));
     }
 
     private boolean isFound(Member entry) {

@@ -49,7 +49,8 @@ class RosterTest {
         List<Member> right = listed("a", "b", "c");
         List<Member> mistyped =
                 List.of(new Member(1, "a", List.of(url(99)), List.of(), false), right.get(1), right.get(2));
-        Installed bare = withoutData(installed(1, "default", 0xc1, right));
+        Installed bare = withoutData(
+                installed(1, "default", 0xc1, right, NodeSettings.NONE.with(Setting.LISTEN_PEER_URLS, url(1))));
         Installed second = installed(2, "b", 0xc2, mistyped);
         Installed third = installed(3, "c", 0xc1, right);
 
@@ -75,6 +76,19 @@ class RosterTest {
 
     private static Installed withoutData(Installed etcd) {
         return new Installed(etcd.reached(), etcd.member(), etcd.version(), Optional.empty(), etcd.addresses());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"survivor", "a"})
+    void anEntryThatARestoreHasLeftAtThePeerUrlOfAMemberIsNoMember(String name) {
+        List<Member> listed = new ArrayList<>(listed("a", "b", "c"));
+        listed.add(new Member(9, name, List.of(url(1)), List.of("http://127.0.0.1:2379"), false));
+        var fromFirst = new Roster(List.of(installed(1, "a", 0xc1, listed)));
+        var fromSecond = new Roster(List.of(installed(2, "b", 0xc1, listed)));
+
+        assertThat(fromFirst.rows()).extracting(row -> row.etcd().name()).containsExactly("a");
+        assertThat(fromFirst.missing()).extracting(NodeSpec::name).containsExactly("b", "c");
+        assertThat(fromSecond.missing()).extracting(NodeSpec::name).containsExactly("a", "c");
     }
 
     @Test
@@ -219,6 +233,19 @@ class RosterTest {
         FoundPort port = port(FoundPort.Kind.CLIENTS, 1, "http://127.0.0.1:2379", "http://10.0.0.2:" + advertised);
 
         assertThat(port.mayBeForwarded(List.of(both(2, url(2), "http://10.0.0.2:2379"))))
+                .isEqualTo(proxy);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://10.0.0.1:2379, https://10.0.0.1:2379, false",
+        "http://0.0.0.0:2379, https://10.0.0.1:2379, false",
+        "http://127.0.0.1:2379, https://10.0.0.1:2379, true",
+        "http://0.0.0.0:2379, https://10.0.0.99:2379, true",
+        "http://10.0.0.1:2378, https://10.0.0.1:2379, true"
+    })
+    void noProxyCanEndTlsAtThePortThatEtcdItselfOpens(String listen, String advertise, boolean proxy) {
+        assertThat(port(FoundPort.Kind.CLIENTS, 1, listen, advertise).mayBeForwarded(List.of()))
                 .isEqualTo(proxy);
     }
 

@@ -362,10 +362,16 @@ public record ClusterEvidence(
                 && members(condition -> condition != MemberCondition.SERVES).isEmpty();
     }
 
-    /** Whether the hosts show that too few members run for a quorum. */
+    /** Whether the hosts show that too few members run for a quorum. A copy votes while its original is down. */
     public boolean tooFewRun() {
-        int running = members(condition -> condition.canVote() && condition != MemberCondition.STOPPED)
-                .size();
+        long running = members.stream()
+                .filter(member -> conditionOf(member).canVote()
+                        ? conditionOf(member) != MemberCondition.STOPPED
+                        : member.hasProcess()
+                                && member.originalAmong(members)
+                                        .filter(original -> !original.hasProcess())
+                                        .isPresent())
+                .count();
         return members.stream().anyMatch(member -> member.host().isPresent())
                 && names(MemberCondition.NOT_INSPECTED).isEmpty()
                 && running < votesAtBest().needed();

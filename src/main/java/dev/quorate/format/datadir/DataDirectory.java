@@ -295,10 +295,14 @@ public record DataDirectory(
 
     /** Number of voting members that the cluster had, according to the database; 0 without one. */
     public int voters() {
-        return database.stream()
+        List<Member> voters = database.stream()
                 .flatMap(found -> found.cluster().members().stream())
-                .mapToInt(member -> member.learner() ? 0 : 1)
-                .sum();
+                .filter(member -> !member.learner())
+                .toList();
+        return (int) voters.stream()
+                .filter(member ->
+                        voters.stream().noneMatch(other -> other.sharesPeerUrl(member) && other.id() < member.id()))
+                .count();
     }
 
     /** Whether its member is a learner, according to the database. */
