@@ -3,6 +3,7 @@ package dev.quorate.change.stages;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.IssuedCertificate;
+import dev.quorate.adoption.CompareCertificates;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
@@ -15,6 +16,7 @@ import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
+import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,13 +96,12 @@ record ExistingCertificates(Map<String, StepState> states) {
 
     private static StepState inspect(NodeLayout member, OperationContext cluster, PkiStore pki) {
         try {
-            return new KeepCertificates(
-                            member,
-                            pki.directory(),
-                            cluster.tools().clock(),
-                            List.of(),
-                            KeepCertificates.Demand.MATCHING)
-                    .inspect();
+            Clock clock = cluster.tools().clock();
+            // Another tool chooses its own names, so its certificates are compared as without the CA.
+            boolean matches =
+                    member.adopted() && new CompareCertificates(member, clock).inspect() instanceof StepState.Done;
+            var demand = matches ? KeepCertificates.Demand.WORKING : KeepCertificates.Demand.MATCHING;
+            return new KeepCertificates(member, pki.directory(), clock, List.of(), demand).inspect();
         } catch (OperatorException e) {
             Tolerated.failure("read the certificates of " + member.name(), e);
             return StepState.unknownUntil(
