@@ -5,6 +5,7 @@ import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.Role;
 import java.util.List;
 
 /**
@@ -61,9 +62,16 @@ public final class QuorumPolicy {
                 .filter(each -> each.name().equals(member) && each.votes())
                 .toList();
         boolean counted = own.stream().anyMatch(MemberState::healthy);
-        boolean costsVote = counted || own.stream().anyMatch(state::hides);
+        boolean costsVote = counted || own.stream().anyMatch(each -> mayVoteUnseen(each, state));
         Quorum meanwhile = counted ? state.votes().afterStopping() : state.votes();
         return new Decision(!costsVote || meanwhile.present(), meanwhile, "without this member");
+    }
+
+    /** The read that would prove a quorum can time out, but a member soon forgets a leader that has none. */
+    private static boolean mayVoteUnseen(MemberState member, ClusterState state) {
+        return state.quorum()
+                ? state.hides(member)
+                : member.role() == Role.UNREACHABLE && state.votes().healthy() > 0;
     }
 
     /** The members that stay need a quorum, and so does the cluster now: it has to agree to the removal. */

@@ -34,6 +34,7 @@ import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ServiceSpec;
+import dev.quorate.session.health.ClusterState;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.TestNode;
@@ -104,6 +105,17 @@ class RestartMemberTest {
         assertThat(QuorumPolicy.mayStop(living(cluster).probe(), "etcd1").allowed())
                 .isFalse();
         assertThat(host.changes()).isEmpty();
+    }
+
+    @Test
+    void aSilentMemberMayHaveAVoteWhileAnotherKnowsALeaderAlthoughNoReadProvesIt() throws Exception {
+        ClusterState seen = living(seenOnlyAt(2)).probe();
+        var unproven = new ClusterState(seen.clusterId(), seen.members(), Optional.of(false), seen.foreign());
+        ClusterState leaderless =
+                living(seenOnlyAt().answering("http://e2", 2, 0, 100)).probe();
+
+        assertThat(QuorumPolicy.mayStop(unproven, "etcd1").allowed()).isFalse();
+        assertThat(QuorumPolicy.mayStop(leaderless, "etcd1").allowed()).isTrue();
     }
 
     @Test
