@@ -39,7 +39,7 @@ record Corrections(List<Roster.Row> rows, Function<NodeSpec, Host> hosts) {
         List<FoundPort> others = others(port);
         Optional<FoundPort> model =
                 others.stream().filter(other -> other.works(others(other))).findFirst();
-        Optional<FoundPort> witness = others.isEmpty()
+        Optional<FoundPort> witness = port.isOfOnlyMember(others)
                 ? Optional.of(port)
                 : model.filter(other -> other.translated().isEmpty());
         Optional<FoundUrl> dead = witness.isPresent() ? dead(port, witness.get()) : Optional.empty();

@@ -124,14 +124,19 @@ record FoundPort(Kind kind, Roster.Row row) {
                 && others.stream().noneMatch(FoundPort::isClosed)) {
             return false;
         }
-        boolean alone = row.etcd().hasServed()
-                ? row.etcd().listed().size() <= 1
-                : member().list(Setting.INITIAL_CLUSTER).size() <= 1;
-        if (kind == Kind.PEERS && others.isEmpty() && alone) {
+        if (kind == Kind.PEERS && isOfOnlyMember(others)) {
             return true;
         }
         FoundUrl used = listed().orElse(advertised());
         return listensAt(used) && leadsHere(used, others) && used.mayBe(advertised());
+    }
+
+    /** The hosts of other members may not have been reached, so {@code others} alone does not show this. */
+    boolean isOfOnlyMember(List<FoundPort> others) {
+        int members = row.etcd().hasServed()
+                ? row.etcd().listed().size()
+                : member().list(Setting.INITIAL_CLUSTER).size();
+        return others.isEmpty() && members <= 1;
     }
 
     /** Whether it advertises an address of its host, but must listen at one that the host lacks. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * URLs that lead nowhere. Each member gets a name of its own here, or is reported as left out.
  *
  * @param known other sources of names for the peer URLs, the best first
- * @param unconfirmed the entries that may only be left over in a database
+ * @param unconfirmed the entries that share a name, and whose own hosts are not known
  */
 public record ListedMembers(List<Member> listed, List<Member> known, List<Member> unconfirmed) {
 

@@ -54,10 +54,7 @@ record Roster(List<Installed> found) {
                         .filter(entry -> !entry.name()
                                 .equals(each.member().setting(Setting.NAME).orElse("")))
                         .map(entry -> entry.withName(each.name())));
-        return new ListedMembers(
-                listed,
-                Stream.concat(own, initialCluster()).toList(),
-                listed.stream().filter(entry -> mayBeLeftOver(entry, listed)).toList());
+        return new ListedMembers(listed, Stream.concat(own, initialCluster()).toList());
     }
 
     /** A copy of a member's data announces its own name. It must not stand in for that member, whose host may have later writes. */
@@ -105,26 +102,8 @@ record Roster(List<Installed> found) {
         return one.listed().size() == 1 && found.stream().anyMatch(other -> other.hasServed() && other.claims(one));
     }
 
-    /** A restore with an older etcd leaves the former members in the database, next to new ones of the same names or peer URLs. */
-    private boolean mayBeLeftOver(Member entry, List<Member> listed) {
-        Member likeliest = listed.stream()
-                .filter(other -> other.equals(entry) || entry.sharesName(List.of(other)) || entry.sharesPeerUrl(other))
-                .max(Comparator.comparing(this::isFound)
-                        .thenComparing(this::isInitial)
-                        .thenComparing(
-                                other -> initialCluster().map(Member::name).anyMatch(other.name()::equals)))
-                .orElseThrow();
-        return !isFound(entry)
-                && !entry.equals(likeliest)
-                && (entry.sharesPeerUrl(likeliest) || !(isInitial(entry) && isInitial(likeliest)));
-    }
-
     private boolean isFound(Member entry) {
         return found.stream().anyMatch(each -> each.is(entry));
-    }
-
-    private boolean isInitial(Member entry) {
-        return initialCluster().anyMatch(other -> entry.peerUrls().containsAll(other.peerUrls()));
     }
 
     /** The members, each under a name that no other has. A host on which something has displaced its member has no row. */
@@ -222,10 +201,7 @@ record Roster(List<Installed> found) {
 
     /** The members that were added and have no row. Static pods are created by their owner. */
     List<NodeSpec> awaited() {
-        Set<String> taken = Stream.concat(
-                        rows().stream().map(row -> row.etcd().name()),
-                        missing().stream().map(NodeSpec::name))
-                .collect(Collectors.toCollection(HashSet::new));
+        Set<String> taken = takenNames();
         List<Member> added = list().listed().stream()
                 .filter(entry -> !entry.joined()
                         && entry.peerUrlFault().isEmpty()
@@ -256,14 +232,13 @@ record Roster(List<Installed> found) {
 
     /** The members that a new cluster would lack, because every {@code initial-cluster} gives them the peer URL of another. */
     List<String> withoutHost() {
-        List<String> known = Stream.concat(
-                        rows().stream().map(row -> row.etcd().name()),
-                        missing().stream().map(NodeSpec::name))
-                .toList();
-        boolean fewer = list().listed().isEmpty()
-                && found.stream()
-                        .map(each -> new Roster(List.of(each)).initialCluster().map(Member::name))
-                        .allMatch(names -> names.distinct().count() > known.size());
+        if (!list().listed().isEmpty()) {
+            return List.of();
+        }
+        Set<String> known = takenNames();
+        boolean fewer = found.stream()
+                .map(each -> new Roster(List.of(each)).initialCluster().map(Member::name))
+                .allMatch(names -> names.distinct().count() > known.size());
         return fewer
                 ? initialCluster()
                         .map(Member::name)
@@ -271,6 +246,14 @@ record Roster(List<Installed> found) {
                         .distinct()
                         .toList()
                 : List.of();
+    }
+
+    /** Those of the rows and of the missing members, as a new set. */
+    private Set<String> takenNames() {
+        return Stream.concat(
+                        rows().stream().map(row -> row.etcd().name()),
+                        missing().stream().map(NodeSpec::name))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** Also those of which another host has only the name. */

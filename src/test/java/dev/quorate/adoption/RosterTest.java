@@ -78,32 +78,6 @@ class RosterTest {
         return new Installed(etcd.reached(), etcd.member(), etcd.version(), Optional.empty(), etcd.addresses());
     }
 
-    @ParameterizedTest
-    @CsvSource({"survivor", "a"})
-    void anEntryThatARestoreHasLeftAtThePeerUrlOfAMemberIsNoMember(String name) {
-        List<Member> listed = new ArrayList<>(listed("a", "b", "c"));
-        listed.add(new Member(9, name, List.of(url(1)), List.of("http://127.0.0.1:2379"), false));
-        var fromFirst = new Roster(List.of(installed(1, "a", 0xc1, listed)));
-        var fromSecond = new Roster(List.of(installed(2, "b", 0xc1, listed)));
-
-        assertThat(fromFirst.rows()).extracting(row -> row.etcd().name()).containsExactly("a");
-        assertThat(fromFirst.missing()).extracting(NodeSpec::name).containsExactly("b", "c");
-        assertThat(fromSecond.missing()).extracting(NodeSpec::name).containsExactly("a", "c");
-    }
-
-    @Test
-    void anEntryThatARestoreMayHaveLeftCountsOnlyIfItsHostConfirmsIt() {
-        List<Member> listed = listed("a", "b", "c", "a");
-        Installed first = installed(1, "a", 0xc1, listed);
-
-        assertThat(new Roster(List.of(first)).missing())
-                .extracting(NodeSpec::name)
-                .containsExactly("b", "c");
-        assertThat(new Roster(List.of(first, installed(4, "a", 0xc1, listed))).rows())
-                .extracting(row -> row.etcd().name())
-                .containsExactly("a", "member-4");
-    }
-
     @Test
     void theHostOfTheOriginalIsVisitedAlthoughACopyHasItsIdAndHasRenamedItsEntry() {
         var entry = new Member(1, "b", List.of(url(1)), List.of("http://10.0.0.2:2379"), false);
@@ -263,10 +237,18 @@ class RosterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"No route to host, 10.0.0.1", "Connection refused, 10.0.0.99", "'', 10.0.0.99"})
-    void anOnlyMemberTestsItsForeignAddressItself(String error, String advertised) throws Exception {
-        Roster.Row row = port(FoundPort.Kind.CLIENTS, 1, "http://10.0.0.1:2379", "http://10.0.0.99:2379")
-                .row();
+    @CsvSource({
+        "1, No route to host, 10.0.0.1",
+        "1, Connection refused, 10.0.0.99",
+        "1, '', 10.0.0.99",
+        "3, No route to host, 10.0.0.99"
+    })
+    void anOnlyMemberTestsItsForeignAddressItself(int members, String error, String advertised) throws Exception {
+        List<Member> listed = listed("a", "b", "c").subList(0, members);
+        NodeSettings urls = NodeSettings.NONE
+                .with(Setting.LISTEN_CLIENT_URLS, "http://10.0.0.1:2379")
+                .with(Setting.ADVERTISE_CLIENT_URLS, "http://10.0.0.99:2379");
+        var row = new Roster.Row(installed(1, "a", 0xc1, listed, urls), Optional.of(listed.getFirst()));
         var corrections =
                 new Corrections(List.of(row), node -> new FakeHost(node.address()).answeringBeginning("env", error));
 

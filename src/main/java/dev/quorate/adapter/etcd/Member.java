@@ -1,6 +1,5 @@
 package dev.quorate.adapter.etcd;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,11 +46,6 @@ public record Member(long id, String name, List<String> peerUrls, List<String> c
                 && members.stream()
                         .anyMatch(
                                 other -> other.id != id && other.name.equals(name) && !other.peerUrls.equals(peerUrls));
-    }
-
-    /** etcd never admits such a member, but a restore with an older etcd leaves the former members in the database. */
-    public boolean sharesPeerUrl(Member other) {
-        return other.id != id && !Collections.disjoint(peerUrls, other.peerUrls);
     }
 
     /** Whether {@code other} has its name and its client URLs, as if one process had announced itself under both IDs. */

@@ -83,7 +83,8 @@ public final class DataDirectories {
             if (names.isEmpty()) {
                 return Optional.empty();
             }
-            try (Pending<SnapDirectory> snap = files.ask(() -> reading(dataDirectory, () -> readSnap(dataDirectory)))) {
+            try (Pending<SnapDirectory> snap =
+                    files.ask(() -> reading(dataDirectory, () -> readSnap(dataDirectory, logDirectory)))) {
                 Optional<MemberLog> log = LogReader.readEnd(files, logDirectory, names);
                 return log.map(snap.get()::with);
             }
@@ -113,10 +114,12 @@ public final class DataDirectories {
             Optional<StoredMessage> ids =
                     reading(dataDirectory, () -> LogReader.readMetadata(files, logDirectory.resolve(names.getLast())));
             Optional<MemberDatabase> database = stored.get();
-            return ids.isPresent() && database.isPresent()
-                    ? Optional.of(
-                            new StoredIdentity(ids.get().number(1), ids.get().number(2), database))
-                    : read(dataDirectory, logDirectory).map(DataDirectory::identity);
+            if (ids.isEmpty() || database.isEmpty()) {
+                return read(dataDirectory, logDirectory).map(DataDirectory::identity);
+            }
+            var members = new RaftMembers(files, snap(dataDirectory), logDirectory);
+            MemberDatabase corrected = reading(dataDirectory, () -> members.correct(database.get()));
+            return Optional.of(new StoredIdentity(ids.get().number(1), ids.get().number(2), Optional.of(corrected)));
         }
     }
 
@@ -397,12 +400,13 @@ public final class DataDirectories {
         }
     }
 
-    private SnapDirectory readSnap(Path dataDirectory) throws IOException, InterruptedException {
+    private SnapDirectory readSnap(Path dataDirectory, Path logDirectory) throws IOException, InterruptedException {
         Path snap = snap(dataDirectory);
         // Listed first: a running member writes its database before a snapshot.
         RaftSnapshots snapshots = new RaftSnapshots(files.names(snap));
         try (SeekableByteChannel channel = files.open(snap.resolve("db"))) {
-            return new SnapDirectory(snapshots, Optional.of(DatabaseReader.read(channel)), Optional.empty());
+            MemberDatabase database = new RaftMembers(files, snap, logDirectory).correct(DatabaseReader.read(channel));
+            return new SnapDirectory(snapshots, Optional.of(database), Optional.empty());
         } catch (DamagedException e) {
             return new SnapDirectory(
                     snapshots, Optional.empty(), Optional.of("the database " + damage(files, snap, e)));

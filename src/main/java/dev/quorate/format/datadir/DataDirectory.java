@@ -295,14 +295,10 @@ public record DataDirectory(
 
     /** Number of voting members that the cluster had, according to the database; 0 without one. */
     public int voters() {
-        List<Member> voters = database.stream()
+        return database.stream()
                 .flatMap(found -> found.cluster().members().stream())
-                .filter(member -> !member.learner())
-                .toList();
-        return (int) voters.stream()
-                .filter(member ->
-                        voters.stream().noneMatch(other -> other.sharesPeerUrl(member) && other.id() < member.id()))
-                .count();
+                .mapToInt(member -> member.learner() ? 0 : 1)
+                .sum();
     }
 
     /** Whether its member is a learner, according to the database. */

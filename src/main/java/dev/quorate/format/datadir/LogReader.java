@@ -68,6 +68,18 @@ final class LogReader {
         return reader;
     }
 
+    /** Reads the file that has the entry at {@code index}, and those after it. */
+    static LogReader readFrom(DirectoryFiles files, Path directory, long index, Listener listener)
+            throws IOException, InterruptedException {
+        List<String> names = names(files, directory);
+        long begun = names.stream()
+                .filter(name -> firstIndex(Path.of(name)) <= index)
+                .count();
+        var reader = new LogReader(files, directory, false, listener);
+        reader.read(names.stream().skip(Math.max(0, begun - 1)).toList());
+        return reader;
+    }
+
     /** The record with the IDs, which follows the checksum at the beginning of each file; empty if it is damaged. */
     static Optional<StoredMessage> readMetadata(DirectoryFiles files, Path path)
             throws IOException, InterruptedException {

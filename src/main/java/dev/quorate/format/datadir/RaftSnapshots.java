@@ -9,8 +9,10 @@ import java.nio.channels.Channels;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -53,23 +55,55 @@ public record RaftSnapshots(List<String> names) {
     static RaftSnapshots undamaged(DirectoryFiles files, Path directory) throws IOException, InterruptedException {
         List<String> names = new ArrayList<>();
         for (String name : files.names(directory)) {
-            if (!NAME.matcher(name).matches() || isUndamaged(files, directory.resolve(name))) {
+            if (!NAME.matcher(name).matches()
+                    || content(files, directory.resolve(name)).isPresent()) {
                 names.add(name);
             }
         }
         return new RaftSnapshots(names);
     }
 
-    /** See {@code Snapshot} in {@code snappb/snap.proto}. */
-    private static boolean isUndamaged(DirectoryFiles files, Path file) throws IOException, InterruptedException {
+    /** @param ids of the voters and learners at the log's {@code index} */
+    record Membership(long index, Set<Long> ids) {}
+
+    /** That in the newest undamaged snapshot in {@code directory}. */
+    static Optional<Membership> newestMembership(DirectoryFiles files, Path directory)
+            throws IOException, InterruptedException {
+        for (String name : files.names(directory).reversed()) {
+            Optional<Slice> content =
+                    NAME.matcher(name).matches() ? content(files, directory.resolve(name)) : Optional.empty();
+            if (content.isPresent()) {
+                return membership(content.get());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** See {@code SnapshotMetadata} in {@code raft.proto}. */
+    private static Optional<Membership> membership(Slice content) {
+        try {
+            StoredMessage metadata = StoredMessage.of(StoredMessage.of(content).slice(2));
+            StoredMessage state = StoredMessage.of(metadata.slice(1));
+            Set<Long> ids = new HashSet<>(state.numbers(1));
+            ids.addAll(state.numbers(2));
+            return ids.isEmpty() ? Optional.empty() : Optional.of(new Membership(metadata.number(2), ids));
+        } catch (DamagedException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Empty if {@code file} is damaged or gone. See {@code Snapshot} in {@code snappb/snap.proto}. */
+    private static Optional<Slice> content(DirectoryFiles files, Path file) throws IOException, InterruptedException {
         try (InputStream content = Channels.newInputStream(files.open(file))) {
             byte[] bytes = content.readAllBytes();
             StoredMessage snapshot = StoredMessage.of(new Slice(bytes, 0, bytes.length));
             var checksum = new CRC32C();
             snapshot.all(2).forEach(data -> data.addTo(checksum));
-            return !snapshot.all(2).isEmpty() && checksum.getValue() == snapshot.number(1);
+            return !snapshot.all(2).isEmpty() && checksum.getValue() == snapshot.number(1)
+                    ? Optional.of(snapshot.slice(2))
+                    : Optional.empty();
         } catch (DamagedException | NoSuchFileException _) {
-            return false;
+            return Optional.empty();
         }
     }
 }

@@ -44,7 +44,7 @@ record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
                     ? skipped.get()
                     : LogCheck.run(file, found.cluster(), writes, reader.contents(), strict);
             files.requireReadable(snap.resolve("db"));
-            database = Optional.of(found);
+            database = Optional.of(new RaftMembers(files, snap, logDirectory).correct(found));
         } catch (DamagedException e) {
             integrity = new Integrity.Damaged(DataDirectories.damage(files, snap, e));
         } catch (NoSuchFileException _) {

@@ -44,6 +44,11 @@ public record StoredCluster(
         }
     }
 
+    public StoredCluster withMembers(List<Member> others) {
+        return new StoredCluster(
+                clusterVersion, consistentIndex, term, others, authentication, users, roles, alarms, leases, removed);
+    }
+
     public Optional<User> user(String name) {
         return users.stream().filter(user -> user.name().equals(name)).findFirst();
     }

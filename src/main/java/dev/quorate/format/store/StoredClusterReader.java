@@ -41,7 +41,7 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
     @Override
     public void entry(Slice key, Slice value) throws DamagedException {
         switch (bucket) {
-            case "members" -> members.add(MemberJson.read(value.text()));
+            case "members" -> members.add(member(value));
             case "cluster" -> cluster(key, value);
             case "meta" -> meta(key, value);
             case "auth" -> authentication |= key.is("authEnabled") && value.length() == 1 && value.at(0) == 1;
@@ -54,6 +54,11 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
                 // StoredKeys reads the keys; the other buckets contain nothing of use to an operator.
             }
         }
+    }
+
+    /** A member as etcd stores it, in the database or in the log. */
+    public static Member member(Slice json) throws DamagedException {
+        return MemberJson.read(json.text());
     }
 
     private void cluster(Slice key, Slice value) {

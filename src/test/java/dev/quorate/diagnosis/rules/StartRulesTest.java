@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.advice.Action;
@@ -32,7 +31,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -247,24 +245,6 @@ class StartRulesTest {
                 .diagnosis();
 
         assertThat(diagnosis.condition()).isEqualTo(ClusterCondition.LOCKED_OUT);
-    }
-
-    @Test
-    void theEntriesThatARestoreHasLeftDoNotMakeAStoppedClusterALostOne() {
-        List<Member> members = IntStream.rangeClosed(1, 6)
-                .mapToObj(id -> new Member(id, "etcd" + id % 3, List.of("http://e" + id % 3), List.of(), false))
-                .toList();
-        var stored = new StoredCluster(Optional.empty(), 10, 0, members, false, List.of(), Map.of(), List.of(), 0, 0);
-        var cluster = new BrokenCluster();
-        for (int id = 1; id <= 3; id++) {
-            var data = new DataDirectory(
-                    MemberFixtures.dataAt(id, 9, 10).orElseThrow().log(),
-                    Optional.of(new MemberDatabase(9, Optional.empty(), 20_000, stored)),
-                    Optional.empty());
-            cluster.stopped(MemberFixtures.findings(Optional.of(data), "", List.of()));
-        }
-
-        assertThat(cluster.diagnosis().condition()).isEqualTo(ClusterCondition.STOPPED);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.quorate.format.datadir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +57,75 @@ class DataDirectoriesIT {
                             .filter(etcdVersion -> etcdVersion.minor() >= 6)
                             .map(EtcdVersion::minorVersion));
         }
+    }
+
+    /** The restore leaves etcd1, etcd2 and etcd3 in the database. It gives etcd1 a new ID, and the same peer URL. */
+    @Test
+    void listsOnlyThePresentMembersAfterARestoreWithEtcd34() throws Exception {
+        String version = EtcdBinaries.V3_4;
+        try (EtcdCluster etcd = EtcdCluster.of(version).members(3).start()) {
+            EtcdServer server = etcd.server(0);
+            Path data = server.dataDirectory();
+            etcd.awaitVersions();
+            etcdctl(etcd, version, "put", "key", "value");
+            etcdctlAt(etcd, server, "snapshot", "save", "saved.db");
+            etcd.servers().forEach(EtcdServer::kill);
+            Files.move(data, etcd.directory().resolve("before"));
+            etcdctlAt(
+                    etcd,
+                    server,
+                    "snapshot",
+                    "restore",
+                    "saved.db",
+                    "--data-dir=" + data,
+                    "--name=etcd1",
+                    "--initial-cluster=etcd1=" + server.peerUrl(),
+                    "--initial-cluster-token=restored",
+                    "--initial-advertise-peer-urls=" + server.peerUrl());
+
+            DataDirectory restored = DataDirectories.local().read(data).orElseThrow();
+            assertThat(restored.database().orElseThrow().cluster().members())
+                    .containsExactly(
+                            new Member(restored.memberId(), "etcd1", List.of(server.peerUrl()), List.of(), false));
+
+            server.start();
+            server.awaitHealthy();
+            etcdctlAt(etcd, server, "member", "add", "later", "--learner", "--peer-urls=http://127.0.0.1:1");
+            Waits.await("the learner is in the database")
+                    .until(() ->
+                            membersIn(DataDirectories.local()
+                                            .database(server.dataDirectory().resolve("member/snap/db")))
+                                    .stream()
+                                    .anyMatch(Member::learner));
+            server.kill();
+
+            DataDirectories local = DataDirectories.local();
+            assertThat(List.of(
+                            local.read(data).orElseThrow().database(),
+                            local.identity(data).orElseThrow().database(),
+                            local.examine(data, data.resolve("member/wal"), 0)
+                                    .orElseThrow()
+                                    .database()))
+                    .allSatisfy(database -> assertThat(membersIn(database))
+                            .extracting(member -> member.id() == restored.memberId(), Member::learner)
+                            .containsExactlyInAnyOrder(tuple(true, false), tuple(false, true)));
+
+            // Without the log, only the former entry of etcd1 is certain to be no member.
+            assertThat(membersIn(local.examine(data, data.resolve("gone"), 0).flatMap(DataDirectory::database)))
+                    .extracting(Member::name)
+                    .containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3", "");
+        }
+    }
+
+    private static List<Member> membersIn(Optional<MemberDatabase> database) {
+        return database.map(found -> found.cluster().members()).orElse(List.of());
+    }
+
+    private static void etcdctlAt(EtcdCluster etcd, EtcdServer server, String... words) {
+        List<String> line = new ArrayList<>(
+                List.of(EtcdBinaries.etcdctl(EtcdBinaries.V3_4).toString(), "--endpoints=" + server.authority()));
+        line.addAll(List.of(words));
+        Shell.run(etcd.directory(), line);
     }
 
     @Test
