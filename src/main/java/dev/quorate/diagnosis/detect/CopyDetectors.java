@@ -14,6 +14,7 @@ import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.SettingEntry;
+import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.util.List;
@@ -55,15 +56,26 @@ final class CopyDetectors {
                         () -> byDataOf(other.get(), name, entry, state, servesInPlaceOf(evidence, original, entry))));
     }
 
-    /** Whether {@code entry} has the peer URL of {@code original}, and serves although that has no process. */
+    /** Whether {@code entry} has the peer URL of {@code original}, and another process serves under its ID. */
     private static boolean servesInPlaceOf(ClusterEvidence evidence, MemberEvidence original, MemberState entry) {
         return entry.healthy()
                 && original.host().isPresent()
-                && !original.hasProcess()
+                && (!original.hasProcess() || answersOnHostOfItsName(evidence, entry))
                 && new RosterRow(evidence, original)
                         .peerUrl()
                         .filter(url -> entry.member().peerUrls().contains(url.text()))
                         .isPresent();
+    }
+
+    /** An original that keeps crashing has a process for a moment. */
+    private static boolean answersOnHostOfItsName(ClusterEvidence evidence, MemberState entry) {
+        Optional<NodeSpec> named = evidence.site()
+                .runs()
+                .cluster()
+                .flatMap(cluster -> cluster.member(entry.member().name()))
+                .filter(member -> entry.member().peerHosts().stream().noneMatch(member::isAt));
+        return named.isPresent()
+                && entry.endpoint().filter(at -> named.get().isAt(at.host())).isPresent();
     }
 
     /** Only a member that starts with its own data corrects its entry. Any other gets a new entry when it joins again. */

@@ -147,11 +147,15 @@ public final class BrokenCluster {
 
     /** It is in the cluster file, but not in the member list. */
     BrokenCluster unlisted(MemberFindings findings) {
+        return unlisted(State.DEAD, findings);
+    }
+
+    BrokenCluster unlisted(State service, MemberFindings findings) {
         members.add(new MemberEvidence(
                 "etcd" + (members.size() + 1),
                 Optional.empty(),
                 false,
-                Optional.of(host(State.DEAD, ROOM)),
+                Optional.of(host(service, ROOM)),
                 "",
                 Optional.of(findings)));
         return this;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.advice.Action;
@@ -315,6 +316,24 @@ class StartRulesTest {
                 .singleElement()
                 .matches(Advice::conditional);
         assertThat(diagnosis.advice().getFirst().action()).isEqualTo(Action.MOUNT_LOG);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.0.0.1, true", "10.0.0.9, false"})
+    void aCopyIsKnownByTheHostThatAnswersWhileItsOriginalIsBetweenTwoCrashes(String hostOfFirst, boolean copy) {
+        BrokenCluster cluster = new BrokenCluster()
+                .serving()
+                .serving()
+                .unlisted(
+                        ServiceStatus.State.RUNNING,
+                        MemberFixtures.findings(MemberFixtures.dataAt(1, 10, 10), "", List.of()))
+                .withFirstPeerUrl("https://10.0.0.3:2380");
+        List<NodeSpec> members = List.of(NodeSpec.of("etcd1", hostOfFirst), NodeSpec.of("etcd3", "10.0.0.3"));
+        cluster.runs = new RunEvidence(RunReports.NONE, Optional.of(ClusterSpec.of("prod", members)));
+
+        assertThat(cluster.diagnosis().reasons().stream()
+                        .anyMatch(text -> text.contains("etcd1 has the data of etcd3")))
+                .isEqualTo(copy);
     }
 
     @ParameterizedTest
