@@ -109,17 +109,15 @@ public final class DataDirectories {
         if (names.isEmpty()) {
             return Optional.empty();
         }
-        try (Pending<Optional<MemberDatabase>> stored =
-                files.ask(() -> readDatabase(snap(dataDirectory).resolve("db")))) {
+        var members = new RaftMembers(files, snap(dataDirectory), logDirectory);
+        try (Pending<Optional<MemberDatabase>> stored = files.ask(() -> unlessDamaged(dataDirectory, members::read))) {
             Optional<StoredMessage> ids =
                     reading(dataDirectory, () -> LogReader.readMetadata(files, logDirectory.resolve(names.getLast())));
             Optional<MemberDatabase> database = stored.get();
             if (ids.isEmpty() || database.isEmpty()) {
                 return read(dataDirectory, logDirectory).map(DataDirectory::identity);
             }
-            var members = new RaftMembers(files, snap(dataDirectory), logDirectory);
-            MemberDatabase corrected = reading(dataDirectory, () -> members.correct(database.get()));
-            return Optional.of(new StoredIdentity(ids.get().number(1), ids.get().number(2), Optional.of(corrected)));
+            return Optional.of(new StoredIdentity(ids.get().number(1), ids.get().number(2), database));
         }
     }
 
@@ -197,11 +195,9 @@ public final class DataDirectories {
     }
 
     private Optional<MemberDatabase> readDatabase(Path file) throws InterruptedException {
-        return reading(file, () -> {
+        return unlessDamaged(file, () -> {
             try (SeekableByteChannel channel = files.open(file)) {
-                return Optional.of(DatabaseReader.read(channel));
-            } catch (DamagedException | NoSuchFileException _) {
-                return Optional.empty();
+                return DatabaseReader.read(channel);
             }
         });
     }
@@ -212,11 +208,9 @@ public final class DataDirectories {
         if (database.isEmpty()) {
             return Optional.empty();
         }
-        return reading(file, () -> {
+        return unlessDamaged(file, () -> {
             try (SeekableByteChannel channel = files.open(file)) {
-                return Optional.of(NewestChanges.read(channel, database.get()));
-            } catch (DamagedException | NoSuchFileException _) {
-                return Optional.empty();
+                return NewestChanges.read(channel, database.get());
             }
         });
     }
@@ -345,6 +339,22 @@ public final class DataDirectories {
         T run() throws IOException, InterruptedException;
     }
 
+    @FunctionalInterface
+    private interface Parse<T> {
+
+        T run() throws IOException, DamagedException, InterruptedException;
+    }
+
+    private static <T> Optional<T> unlessDamaged(Path path, Parse<T> parse) throws InterruptedException {
+        return reading(path, () -> {
+            try {
+                return Optional.of(parse.run());
+            } catch (DamagedException | NoSuchFileException _) {
+                return Optional.empty();
+            }
+        });
+    }
+
     private static Optional<DataDirectory> settled(Path dataDirectory, Attempt<Optional<DataDirectory>> once)
             throws InterruptedException {
         Optional<DataDirectory> found = reading(dataDirectory, once);
@@ -404,8 +414,8 @@ public final class DataDirectories {
         Path snap = snap(dataDirectory);
         // Listed first: a running member writes its database before a snapshot.
         RaftSnapshots snapshots = new RaftSnapshots(files.names(snap));
-        try (SeekableByteChannel channel = files.open(snap.resolve("db"))) {
-            MemberDatabase database = new RaftMembers(files, snap, logDirectory).correct(DatabaseReader.read(channel));
+        try {
+            MemberDatabase database = new RaftMembers(files, snap, logDirectory).read();
             return new SnapDirectory(snapshots, Optional.of(database), Optional.empty());
         } catch (DamagedException e) {
             return new SnapDirectory(

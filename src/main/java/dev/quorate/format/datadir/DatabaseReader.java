@@ -25,7 +25,11 @@ final class DatabaseReader {
     }
 
     static MemberDatabase read(BoltDatabase database) throws IOException, DamagedException {
-        var cluster = new StoredClusterReader();
+        return read(database, new StoredClusterReader());
+    }
+
+    static MemberDatabase read(BoltDatabase database, StoredClusterReader cluster)
+            throws IOException, DamagedException {
         var newest = new Newest();
         var revisions = new StoredRevisions();
         database.skim(KEYS, BoltDatabase.Visitor.all(cluster, newest, revisions));

@@ -1,11 +1,13 @@
 package dev.quorate.format.datadir;
 
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.format.store.StoredClusterReader;
 import dev.quorate.format.store.StoredMessage;
 import java.io.IOException;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;
@@ -17,21 +19,31 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Corrects the member list of a database by the raft snapshot and the log. etcd 3.4 does not read that list, and its restore leaves the
- * former members in it. They survive an upgrade to 3.5, where they are looked for only if two entries have one name or peer URL.
+ * Reads the database of a member, and corrects its member list by the raft snapshot and the log. etcd 3.4 does not read that list, and its
+ * restore leaves the former members in it, where they survive every upgrade.
  */
 record RaftMembers(DirectoryFiles files, Path snap, Path logDirectory) {
 
-    MemberDatabase correct(MemberDatabase database) throws IOException, InterruptedException {
-        StoredCluster cluster = database.cluster();
-        List<Member> stored = cluster.members();
-        boolean before35 = cluster.term() == 0;
-        if (stored.isEmpty() || (!before35 && stored.stream().noneMatch(member -> hasTwin(member, stored)))) {
+    MemberDatabase read() throws IOException, DamagedException, InterruptedException {
+        try (SeekableByteChannel channel = files.open(snap.resolve("db"));
+                BoltDatabase file = BoltDatabase.open(channel)) {
+            return read(file);
+        }
+    }
+
+    /** Raft's configuration in {@code file} can be missing or old, so it can only confirm the list. That saves reading the other files. */
+    MemberDatabase read(BoltDatabase file) throws IOException, DamagedException, InterruptedException {
+        var reader = new StoredClusterReader();
+        MemberDatabase database = DatabaseReader.read(file, reader);
+        if (reader.raftHasAllMembers()) {
             return database;
         }
+        StoredCluster cluster = database.cluster();
         Optional<RaftSnapshots.Membership> snapshot = RaftSnapshots.newestMembership(files, snap);
         if (snapshot.isEmpty()
-                || stored.stream().map(Member::id).allMatch(snapshot.get().ids()::contains)) {
+                || cluster.members().stream()
+                        .map(Member::id)
+                        .allMatch(snapshot.get().ids()::contains)) {
             return database;
         }
         return new MemberDatabase(

@@ -34,7 +34,7 @@ record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
         long applied = 0;
         try (SeekableByteChannel channel = files.open(snap.resolve("db"));
                 BoltDatabase file = BoltDatabase.open(channel)) {
-            MemberDatabase found = DatabaseReader.read(file);
+            MemberDatabase found = new RaftMembers(files, snap, logDirectory).read(file);
             applied = found.cluster().consistentIndex();
             damage = damage.isPresent() ? damage : mismatch(reader, found);
             Optional<Integrity> skipped =
@@ -44,7 +44,7 @@ record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
                     ? skipped.get()
                     : LogCheck.run(file, found.cluster(), writes, reader.contents(), strict);
             files.requireReadable(snap.resolve("db"));
-            database = Optional.of(new RaftMembers(files, snap, logDirectory).correct(found));
+            database = Optional.of(found);
         } catch (DamagedException e) {
             integrity = new Integrity.Damaged(DataDirectories.damage(files, snap, e));
         } catch (NoSuchFileException _) {

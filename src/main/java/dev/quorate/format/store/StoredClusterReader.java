@@ -25,6 +25,7 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
     private final List<StoredCluster.User> users = new ArrayList<>();
     private final Map<String, List<Permission>> roles = new TreeMap<>();
     private final List<Alarm> alarms = new ArrayList<>();
+    private List<String> raftIds = List.of();
     private String bucket = "";
     private Optional<EtcdVersion> clusterVersion = Optional.empty();
     private long consistentIndex;
@@ -68,6 +69,9 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
     }
 
     private void meta(Slice key, Slice value) {
+        if (key.is("confState")) {
+            raftIds = List.of(value.text().split("\\D+", -1));
+        }
         if (value.length() != Long.BYTES) {
             return;
         }
@@ -106,6 +110,11 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
             throw new DamagedException("has an entry from a newer etcd version that quorate does not support");
         }
         return constants[(int) number];
+    }
+
+    /** Whether the members are in raft's configuration, which etcd stores with each change of members since 3.5. */
+    public boolean raftHasAllMembers() {
+        return members.stream().allMatch(member -> raftIds.contains(Long.toUnsignedString(member.id())));
     }
 
     public StoredCluster cluster() {

@@ -12,6 +12,7 @@ import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
 import dev.quorate.testing.etcd.IndependentClient;
 import dev.quorate.testing.etcd.Shell;
+import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,20 +69,7 @@ class DataDirectoriesIT {
             Path data = server.dataDirectory();
             etcd.awaitVersions();
             etcdctl(etcd, version, "put", "key", "value");
-            etcdctlAt(etcd, server, "snapshot", "save", "saved.db");
-            etcd.servers().forEach(EtcdServer::kill);
-            Files.move(data, etcd.directory().resolve("before"));
-            etcdctlAt(
-                    etcd,
-                    server,
-                    "snapshot",
-                    "restore",
-                    "saved.db",
-                    "--data-dir=" + data,
-                    "--name=etcd1",
-                    "--initial-cluster=etcd1=" + server.peerUrl(),
-                    "--initial-cluster-token=restored",
-                    "--initial-advertise-peer-urls=" + server.peerUrl());
+            restoreAlone(etcd, server, server);
 
             DataDirectory restored = DataDirectories.local().read(data).orElseThrow();
             assertThat(restored.database().orElseThrow().cluster().members())
@@ -115,6 +103,52 @@ class DataDirectoriesIT {
                     .extracting(Member::name)
                     .containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3", "");
         }
+    }
+
+    /** No former member has the name or the peer URL of the restored one. */
+    @Test
+    void theFormerMembersDoNotReturnWithAnUpgradeToEtcd35() throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_4).members(3).start()) {
+            etcd.awaitVersions();
+            EtcdServer server = etcd.joining("restored");
+            restoreAlone(etcd, etcd.server(0), server);
+            server.start();
+            server.awaitHealthy();
+            server.kill();
+            server.startAs(EtcdBinaries.V3_5_OLD);
+            server.awaitHealthy();
+            Path data = server.dataDirectory();
+            DataDirectories local = DataDirectories.local();
+            Waits.await("3.5 has written to the database")
+                    .until(() -> local.database(data.resolve("member/snap/db"))
+                            .filter(database -> database.cluster().term() > 0)
+                            .isPresent());
+            server.kill();
+
+            assertThat(membersIn(local.database(data.resolve("member/snap/db"))))
+                    .hasSize(4);
+            assertThat(membersIn(local.read(data).orElseThrow().database()))
+                    .extracting(Member::name)
+                    .containsExactly("restored");
+        }
+    }
+
+    /** Kills the cluster, and gives {@code server} a snapshot of {@code source}, with etcd 3.4. */
+    private static void restoreAlone(EtcdCluster etcd, EtcdServer source, EtcdServer server) throws IOException {
+        etcdctlAt(etcd, source, "snapshot", "save", "saved.db");
+        etcd.servers().subList(0, 3).forEach(EtcdServer::kill);
+        source.loseData();
+        etcdctlAt(
+                etcd,
+                server,
+                "snapshot",
+                "restore",
+                "saved.db",
+                "--data-dir=" + server.dataDirectory(),
+                "--name=" + server.name(),
+                "--initial-cluster=" + server.name() + "=" + server.peerUrl(),
+                "--initial-cluster-token=restored",
+                "--initial-advertise-peer-urls=" + server.peerUrl());
     }
 
     private static List<Member> membersIn(Optional<MemberDatabase> database) {

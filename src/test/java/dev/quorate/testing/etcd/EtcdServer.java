@@ -109,6 +109,13 @@ public final class EtcdServer {
         launch(line);
     }
 
+    /** Starts with the program of another version, this time only. */
+    public void startAs(String version) {
+        List<String> line = new ArrayList<>(command);
+        line.set(0, EtcdBinaries.etcd(version).toString());
+        launch(line);
+    }
+
     /** Starts with the shell assignments {@code variables} in place of its name and its {@code --initial-*} flags. */
     public void startWithVariables(List<String> variables) {
         List<String> line = new ArrayList<>(List.of("sh", "-c", String.join(" ", variables) + " exec \"$@\"", "sh"));
