@@ -399,7 +399,9 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         found.forEach(each -> membership
                 .displaced(each)
                 .ifPresent(member -> failures.put(each.reached().address(), displaced(member, each))));
-        membership.withoutHost().forEach(member -> failures.put(member, withoutHost()));
+        membership
+                .withoutHost()
+                .forEach(member -> failures.put(member.isEmpty() ? "a member without a name" : member, withoutHost()));
         List<Roster.Row> rows = membership.rows().stream()
                 .sorted(Comparator.comparing(row -> row.etcd().name()))
                 .toList();

@@ -199,12 +199,26 @@ record Roster(List<Installed> found) {
         return missing(true);
     }
 
-    /** The members that were added and have no row. Static pods are created by their owner. */
+    /**
+     * The entries that the cluster waits for: those that were added, and have never joined. If it has never had a second member, it has
+     * retired no host, so the list of a member that has never had a leader counts too.
+     */
+    private Stream<Member> expected() {
+        boolean alone = found.stream().filter(Installed::hasServed).allMatch(Installed::hasAlwaysBeenAlone)
+                && found.stream().anyMatch(Installed::hasServed);
+        return Stream.concat(
+                list().listed().stream().filter(entry -> !entry.joined()),
+                found.stream()
+                        .filter(each -> alone && !each.hasServed())
+                        .limit(1)
+                        .flatMap(each -> each.listed().stream()));
+    }
+
+    /** The {@link #expected} members that have no row. Static pods are created by their owner. */
     List<NodeSpec> awaited() {
         Set<String> taken = takenNames();
-        List<Member> added = list().listed().stream()
-                .filter(entry -> !entry.joined()
-                        && entry.peerUrlFault().isEmpty()
+        List<Member> added = expected()
+                .filter(entry -> entry.peerUrlFault().isEmpty()
                         && found.stream()
                                 .noneMatch(etcd ->
                                         etcd.isAt(entry) || etcd.member().isPod()))
@@ -324,9 +338,10 @@ record Roster(List<Installed> found) {
         List<Member> listed = list().listed();
         boolean member = listed.stream().anyMatch(other::hasIdOf)
                 && found.stream().anyMatch(known -> known.sharesClusterWith(other));
+        boolean expected = expected().anyMatch(other::isAt);
         boolean awaited = found.stream().noneMatch(Installed::hasServed)
                 ? other.hasNoKeys()
-                : listed.stream().anyMatch(entry -> !entry.started() && other.isAt(entry));
+                : expected || listed.stream().anyMatch(entry -> !entry.started() && other.isAt(entry));
         boolean namesFoundHost = new Roster(List.of(other))
                 .initialCluster()
                 .anyMatch(peer -> found.stream().anyMatch(known -> known.isAt(peer)));
@@ -337,7 +352,12 @@ record Roster(List<Installed> found) {
                 && (namesFoundHost || isJoinerWithOtherData());
         boolean sought = unvisited().stream()
                 .anyMatch(node -> node.address().equals(other.reached().address()));
-        return member || sought || (awaited && namesFoundHost) || left || meant;
+        return member
+                || sought
+                || (awaited && namesFoundHost)
+                || (expected && other.data().isEmpty())
+                || left
+                || meant;
     }
 
     /**

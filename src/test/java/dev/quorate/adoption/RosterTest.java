@@ -120,6 +120,44 @@ class RosterTest {
     }
 
     @Test
+    void theHostOfAnAddedMemberBelongsIfItHasNoDataWhateverItsInitialCluster() {
+        List<Member> listed = List.of(listed("a").getFirst(), new Member(2, "", List.of(url(2)), List.of(), false));
+        var roster = new Roster(List.of(installed(1, "a", 0xc1, listed)));
+        Installed other =
+                installed(2, "b", 0xc2, listed, NodeSettings.NONE.with(Setting.INITIAL_CLUSTER, "b=" + url(2)));
+
+        assertThat(roster.belongs(withoutData(other))).isTrue();
+        assertThat(roster.belongs(other)).isFalse();
+    }
+
+    @Test
+    void aMemberThatWaitsForOthersLeadsToThemIfTheClusterHasOnlyEverHadOneMember() {
+        Installed alone = installed(1, "a", 0xc1, listed("a"));
+        Installed waiting = unformed(installed(2, "b", 0xc2, listed("a", "b", "c")));
+        Installed stopped = installed(3, "c", 0xc3, listed("x", "y", "c").subList(2, 3));
+
+        var roster = new Roster(List.of(alone, waiting));
+        assertThat(roster.belongs(stopped)).isTrue();
+        assertThat(roster.awaited()).containsExactly(NodeSpec.of("c", "10.0.0.3"));
+
+        // Here the third host may have been retired.
+        var shrunk = new Roster(List.of(listing(alone, listed("a").getFirst()), waiting));
+        assertThat(shrunk.belongs(stopped)).isFalse();
+        assertThat(shrunk.awaited()).isEmpty();
+    }
+
+    private static Installed unformed(Installed etcd) {
+        List<Member> listed = etcd.listed().stream()
+                .map(entry -> new Member(entry.id(), entry.name(), entry.peerUrls(), List.of(), false))
+                .toList();
+        StoredIdentity before = etcd.data().orElseThrow();
+        StoredCluster stored = before.database().orElseThrow().cluster().withMembers(listed);
+        var data = new StoredIdentity(
+                before.memberId(), before.clusterId(), Optional.of(new MemberDatabase(1, Optional.empty(), 1, stored)));
+        return new Installed(etcd.reached(), etcd.member(), etcd.version(), Optional.of(data), etcd.addresses());
+    }
+
+    @Test
     void aNameThatNoClusterFileCanHaveIsReplaced() {
         assertThat(new Roster(List.of(installed(1, "a", 0xc1, listed("a", "", "c", "my node")))).missing())
                 .extracting(NodeSpec::name)
