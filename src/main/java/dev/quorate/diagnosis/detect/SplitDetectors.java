@@ -330,8 +330,13 @@ final class SplitDetectors {
         }
         long kept = sides.getFirst().revision();
         boolean keptIsEmpty = kept == 1 && fullest.revision() > 1;
+        // A member is rebuilt through a quorum, so the ladder first gives one to the side that is kept.
+        boolean waits = !sides.getFirst().hasQuorum()
+                && repairs.evidence().hosts()
+                && repairs.evidence().lacksQuorum();
+        RepairOptions keep = waits ? repairs.next() : RepairOptions.of(rebuilds);
         if (!keptIsEmpty && !RevisionRecord.isFarLess(kept, fullest.revision())) {
-            return RepairOptions.of(rebuilds);
+            return keep;
         }
         Advice fromFullest = repairs.rebuild().continueFrom(fullest.member());
         if (!keptIsEmpty
@@ -340,7 +345,7 @@ final class SplitDetectors {
                         .highest()
                         .filter(earlier -> RevisionRecord.isFarLess(kept, earlier.revision()))
                         .isEmpty()) {
-            return RepairOptions.of(rebuilds).or(fromFullest);
+            return keep.or(fromFullest);
         }
         rebuilds.set(0, repairs.rebuild().ifHostsGone(rebuilds.getFirst()));
         return RepairOptions.of(fromFullest).or(rebuilds);
@@ -401,7 +406,7 @@ final class SplitDetectors {
         boolean split = evidence.records().retired()
                 || evidence.state().flatMap(ClusterState::split).isPresent();
         return Problem.when(
-                split,
+                split && new ClusterSides(evidence).all().size() < 2,
                 ClusterCondition.SPLIT,
                 repairs -> RepairOptions.of(
                         evidence.records().retired() ? repairs.members().checkHosts() : repairs.step(Action.DIAGNOSE)));

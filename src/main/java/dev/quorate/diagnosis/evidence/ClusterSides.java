@@ -35,7 +35,7 @@ public record ClusterSides(ClusterEvidence evidence) {
                     .count();
         }
 
-        boolean hasQuorum() {
+        public boolean hasQuorum() {
             return votes() >= Quorum.majorityOf(members.getFirst().voters());
         }
 

@@ -77,6 +77,21 @@ class MembershipMistakesTest {
                 .allMatch(Advice::conditional);
     }
 
+    @Test
+    void theSideThatIsKeptGetsAQuorumBeforeAnotherMemberIsRebuiltFromIt() {
+        Diagnosis found = new BrokenCluster()
+                .leaderless(2, 10)
+                .stopped(2, 10)
+                .foreign()
+                .answering(MemberFixtures.CLUSTER, "etcd1", 13)
+                .rescued("etcd3", 5)
+                .assessment()
+                .diagnosis();
+
+        assertThat(found.condition()).isEqualTo(ClusterCondition.SPLIT);
+        assertThat(found.advice()).extracting(Advice::action).startsWith(Action.START_MEMBERS, Action.REBUILD_MEMBER);
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {6, 500})
     void theOperatorChoosesIfNoSideHasMostMembers(long revisionOfLoneMember) {
