@@ -41,8 +41,17 @@ final class CopyDetectors {
         Optional<MemberEvidence> other = evidence.members().stream()
                 .filter(each -> each.name().equals(name.other()) && each.host().isPresent())
                 .findFirst();
-        if (other.isEmpty() || member.equals(name.other())) {
+        if (member.equals(name.other())) {
             return Optional.empty();
+        }
+        if (other.isEmpty()) { // Quorate cannot stop a copy on another host, but etcd stops a member that is removed
+            return entry.endpoint()
+                    .filter(at -> !entry.member().peerHosts().contains(at.host()))
+                    .filter(_ -> servesInPlaceOf(evidence, original, entry))
+                    .map(at -> copied(
+                            "%s, and %s responds with that ID while %s is down"
+                                    .formatted(name.text(), at.authority(), member),
+                            repairs -> RepairOptions.of(remove(repairs, original, name, entry))));
         }
         if (original.findings().isPresent()
                 && !(original.hasUsableData() && original.hasDataOf(entry.member(), state))) {
@@ -86,18 +95,18 @@ final class CopyDetectors {
             MemberState entry,
             ClusterState state) {
         boolean runs = other.hasDataOf(entry.member(), state) && other.runsOrRestarts();
-        return Problem.of(
-                ClusterCondition.DEGRADED,
-                List.of(Cause.fact(Cause.Kind.COPIED_DATA, name.text())),
-                Repair.of(repairs -> List.of(
-                        runs
-                                ? stop(repairs, other)
-                                : repairs.members()
-                                        .removeForNow(
-                                                original,
-                                                entry.member().hexId(),
-                                                "removes the entry of %s, which has the name of %s"
-                                                        .formatted(name.member(), name.other())))));
+        return copied(
+                name.text(),
+                repairs -> RepairOptions.of(runs ? stop(repairs, other) : remove(repairs, original, name, entry)));
+    }
+
+    private static Advice remove(Repairs repairs, MemberEvidence original, OverwrittenName name, MemberState entry) {
+        String why = "removes the entry of %s, which has the name of %s".formatted(name.member(), name.other());
+        return repairs.members().removeForNow(original, entry.member().hexId(), why);
+    }
+
+    private static Problem copied(String cause, Repair repair) {
+        return Problem.of(ClusterCondition.DEGRADED, List.of(Cause.fact(Cause.Kind.COPIED_DATA, cause)), repair);
     }
 
     /** Only the data of {@code other}, or the ID under which it answers, shows whether it is a copy. */
@@ -106,10 +115,7 @@ final class CopyDetectors {
         boolean answersForIt = displaced && other.state().equals(Optional.of(entry));
         if (answersForIt || other.hasCopiedData() || other.hasDataOf(entry.member(), state)) {
             String text = "%s, and %s has the data of %s".formatted(name.text(), name.other(), name.member());
-            return Problem.of(
-                    ClusterCondition.DEGRADED,
-                    List.of(Cause.fact(Cause.Kind.COPIED_DATA, text)),
-                    stopAndRestart(other, name.member()));
+            return copied(text, stopAndRestart(other, name.member()));
         }
         boolean noCopy = other.state()
                 .filter(own -> own.member().id() != entry.member().id())

@@ -141,6 +141,7 @@ final class MemberCauses {
                 .filter(listed -> !listed.joined())
                 .ifPresent(listed -> causes.add(neverJoined(evidence, name, listed)));
         boolean detailed = new RosterRow(evidence, member).isMisplaced()
+                || member.has(HostFact.Kind.RESET)
                 || evidence.subject().unknown().isPresent();
         member.findings().ifPresent(found -> causes.addAll(of(name, found, detailed)));
         return causes;

@@ -263,6 +263,12 @@ public final class BrokenCluster {
         return listingFirstAs(new Member(1, copy.name(), List.of(), copy.clientUrls(), false), "etcd1");
     }
 
+    /** The cluster file lacks the host of the first member. */
+    BrokenCluster withoutFirstHost() {
+        members.set(0, MemberEvidence.withoutHost(members.getFirst().state().orElseThrow()));
+        return this;
+    }
+
     BrokenCluster withFirstPeerUrl(String url) {
         Member own = members.getFirst().state().orElseThrow().member();
         return listingFirstAs(new Member(1, own.name(), List.of(url), own.clientUrls(), false), "");

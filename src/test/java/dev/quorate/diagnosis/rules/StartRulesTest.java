@@ -353,6 +353,45 @@ class StartRulesTest {
     }
 
     @Test
+    void theEntryOfACopyOnAnUnknownHostIsRemovedWhileItsOriginalIsDown() {
+        BrokenCluster cluster = new BrokenCluster()
+                .serving()
+                .serving()
+                .unlisted(MemberFixtures.findings(MemberFixtures.dataAt(1, 10, 10), "", List.of()))
+                .serving()
+                .withFirstPeerUrl("https://10.0.0.3:2380")
+                .withoutFirstHost();
+        cluster.runs = new RunEvidence(
+                RunReports.NONE, Optional.of(ClusterSpec.of("prod", List.of(NodeSpec.of("etcd3", "10.0.0.3")))));
+
+        assertThat(cluster.diagnosis().reasons())
+                .anyMatch(text -> text.contains("10.0.0.1:2379 responds with that ID"));
+        assertThat(cluster.diagnosis().next()).startsWith("member remove 1 ");
+    }
+
+    @Test
+    void theMissingFilesOfAResetHostAreReportedOnce() {
+        MemberFindings bare = blocked(Optional.empty(), SampleFacts.of(HostFact.Kind.RESET, "it was reset", ""));
+        var differing = new MemberFindings(
+                bare.data(),
+                "",
+                List.of("the unit"),
+                bare.certificates(),
+                bare.installation(),
+                Optional.empty(),
+                bare.management());
+
+        assertThat(new BrokenCluster()
+                        .serving()
+                        .serving()
+                        .stopped(differing)
+                        .diagnosis()
+                        .reasons())
+                .anyMatch(text -> text.contains("it was reset"))
+                .noneMatch(text -> text.contains("differs"));
+    }
+
+    @Test
     void theStopOfACopyThatTheQuorumNeedsNamesTheOutage() {
         BrokenCluster cluster = new BrokenCluster()
                 .serving()
