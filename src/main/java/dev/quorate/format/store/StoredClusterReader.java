@@ -25,7 +25,7 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
     private final List<StoredCluster.User> users = new ArrayList<>();
     private final Map<String, List<Permission>> roles = new TreeMap<>();
     private final List<Alarm> alarms = new ArrayList<>();
-    private List<String> raftIds = List.of();
+    private Map<String, List<String>> raft = Map.of();
     private String bucket = "";
     private Optional<EtcdVersion> clusterVersion = Optional.empty();
     private long consistentIndex;
@@ -70,7 +70,7 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
 
     private void meta(Slice key, Slice value) {
         if (key.is("confState")) {
-            raftIds = List.of(value.text().split("\\D+", -1));
+            raft = MemberJson.lists(value.text());
         }
         if (value.length() != Long.BYTES) {
             return;
@@ -114,12 +114,22 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
 
     /** Whether the members are in raft's configuration, which etcd stores with each change of members since 3.5. */
     public boolean raftHasAllMembers() {
-        return members.stream().allMatch(member -> raftIds.contains(Long.toUnsignedString(member.id())));
+        return members.stream().allMatch(member -> isAmong("voters", member) || isAmong("learners", member));
     }
 
+    private boolean isAmong(String group, Member member) {
+        return raft.getOrDefault(group, List.of()).contains(Long.toUnsignedString(member.id()));
+    }
+
+    /** A member never loses its vote, and only raft's configuration has every promotion (etcd issue 19557). */
     public StoredCluster cluster() {
+        List<Member> listed = members.stream()
+                .map(member -> isAmong("voters", member)
+                        ? new Member(member.id(), member.name(), member.peerUrls(), member.clientUrls(), false)
+                        : member)
+                .toList();
         return new StoredCluster(
-                clusterVersion, consistentIndex, term, members, authentication, users, roles, alarms, leases, removed);
+                clusterVersion, consistentIndex, term, listed, authentication, users, roles, alarms, leases, removed);
     }
 
     /** Reads a member as etcd stores it. Uses only Jackson's parser, as its mapper would add 60 ms to {@code snapshot save}. */
@@ -132,6 +142,21 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
                 return member(json);
             } catch (IOException e) {
                 throw new DamagedException("has a member record that cannot be read");
+            }
+        }
+
+        /** The lists in an object, by their names. None if it is damaged, which the check of a database reports. */
+        static Map<String, List<String>> lists(String text) {
+            Map<String, List<String>> lists = new TreeMap<>();
+            try (JsonParser json = JSON.createParser(text)) {
+                json.nextToken();
+                for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+                    json.nextToken();
+                    lists.put(field, texts(json));
+                }
+                return lists;
+            } catch (IOException _) {
+                return Map.of();
             }
         }
 

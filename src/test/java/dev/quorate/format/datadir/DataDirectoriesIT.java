@@ -133,6 +133,37 @@ class DataDirectoriesIT {
         }
     }
 
+    /** Before 3.5.20, etcd does not store a promotion in the member list of its database (etcd issue 19557). */
+    @Test
+    void aPromotedLearnerVotes() throws Exception {
+        String version = EtcdBinaries.V3_5_OLD;
+        try (EtcdCluster etcd = EtcdCluster.of(version).start()) {
+            EtcdServer joiner = etcd.joining("joiner");
+            String added =
+                    etcdctl(etcd, version, "member", "add", "joiner", "--learner", "--peer-urls=" + joiner.peerUrl());
+            joiner.start();
+            DataDirectories local = DataDirectories.local();
+            Path data = joiner.dataDirectory();
+            Waits.await("it is a learner")
+                    .until(() ->
+                            local.read(data).filter(DataDirectory::isLearner).isPresent());
+
+            Waits.await("the promotion")
+                    .ignoreExceptions()
+                    .untilAsserted(() -> etcdctl(etcd, version, "member", "promote", added.split("\\s+", -1)[1]));
+            etcdctl(etcd, version, "put", "key", "value");
+            Waits.await("the key is in both databases")
+                    .until(() -> local.revision(data) > 1
+                            && local.revision(etcd.server(0).dataDirectory()) > 1);
+            joiner.kill();
+            etcd.server(0).kill();
+
+            assertThat(local.read(data).orElseThrow().isLearner()).isFalse();
+            assertThat(local.read(etcd.server(0).dataDirectory()).orElseThrow().voters())
+                    .isEqualTo(2);
+        }
+    }
+
     /** Kills the cluster, and gives {@code server} a snapshot of {@code source}, with etcd 3.4. */
     private static void restoreAlone(EtcdCluster etcd, EtcdServer source, EtcdServer server) throws IOException {
         etcdctlAt(etcd, source, "snapshot", "save", "saved.db");
