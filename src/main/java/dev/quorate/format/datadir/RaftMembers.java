@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads the database of a member, and corrects its member list by the raft snapshot and the log. etcd 3.4 does not read that list, and its
- * restore leaves the former members in it, where they survive every upgrade.
+ * restore leaves the former members in it, where they can survive an upgrade.
  */
 record RaftMembers(DirectoryFiles files, Path snap, Path logDirectory) {
 
